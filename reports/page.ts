@@ -43,6 +43,7 @@ export function renderReport(
   );
   const lead = renderLeadSection(result, cases, recording.inputs);
   const title = result.question || result.scenario;
+  const hasFiles = options?.navigation === undefined && recording.inputs?.pageName === undefined;
   const content = [
     renderBanner(result, cases),
     (cases.length > 1 || result.baseline) &&
@@ -52,7 +53,7 @@ export function renderReport(
     recording.leastRun && renderFailureExplanation(recording.leastRun, result),
     renderReplay(result, recording.inputs),
     renderDetails(recording, cases, lead),
-    renderRunFacts(result, options?.reportOnly === true, options?.navigation === undefined),
+    renderRunFacts(result, options?.reportOnly === true, hasFiles),
     footer,
   ];
   return applyDisplayNames(renderChartPage(title, content, options).markup, recording.cases);

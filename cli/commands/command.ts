@@ -1,4 +1,5 @@
 import { Command, type CommanderError } from "commander";
+import { distance } from "fastest-levenshtein";
 import { findNearestName } from "../../sim/parts/text/nearest.ts";
 import type { ExitCode } from "../process/exit-code.ts";
 import { UsageError } from "../process/usage-error.ts";
@@ -45,7 +46,7 @@ function formatCommanderError(command: Command, error: CommanderError): string {
   switch (error.code) {
     case "commander.unknownOption": {
       const scope = command.parent === null ? "" : ` for ${command.name()}`;
-      const nearest = findNearestName(quoted.split("=")[0]!, listOptions(command));
+      const nearest = findNearestFlag(quoted.split("=")[0]!, listOptions(command));
       const hint = nearest
         ? `did you mean ${nearest}?`
         : `\`${fullName(command)} --help-all\` lists the options`;
@@ -64,6 +65,25 @@ function formatCommanderError(command: Command, error: CommanderError): string {
       return error.message.replace(/^error: /, "").replaceAll("'", '"');
   }
 }
+
+/** A flag is no hint for an input that is closer to its opposite, as --no-shrink is for --shrink. */
+function findNearestFlag(input: string, flags: readonly string[]): string | undefined {
+  const word = input.toLowerCase().replace(/^-+/, "");
+  const measure = (flag: string) => distance(word, flag.slice(2));
+  // A fragment, such as --check for --check-determinism, is closer to any shorter name.
+  const isOpposite = (flag: string) =>
+    !flag.startsWith(`--${word}`) &&
+    listOpposites(flag).some((opposite) => measure(opposite) < measure(flag));
+  return findNearestName(
+    input,
+    flags.filter((flag) => !isOpposite(flag)),
+  );
+}
+
+const listOpposites = (flag: string): readonly string[] => [
+  flag.startsWith("--no-") ? flag.replace("no-", "") : flag.replace("--", "--no-"),
+  flag.replace(/\b(min|max)\b/, (word) => (word === "min" ? "max" : "min")),
+];
 
 /** Returns the name including its parents, such as "quorate run". */
 function fullName(command: Command): string {

@@ -1,5 +1,6 @@
 import type { PlanDemand } from "../../scenarios/capacity/plan/options.ts";
 import { withStartingCapacity } from "../../scenarios/capacity/plan/starting-capacity.ts";
+import { coreScenarios } from "../../scenarios/catalog/core-scenarios.ts";
 import { pathListers } from "../../scenarios/engine/overrides/edit-scenario.ts";
 import { removeFaults, replaceFaults } from "../../scenarios/engine/overrides/fault-replacement.ts";
 import { withoutControlRuns } from "../../scenarios/engine/overrides/main-cases.ts";
@@ -23,10 +24,13 @@ import {
   type WorkloadFlagValues,
 } from "../../scenarios/inputs/workload/workload-flag-parser.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
+import { predates } from "../../sim/kernel/model-version.ts";
 import { parseDuration } from "../../sim/parts/text/duration-text.ts";
+import { findNearestName } from "../../sim/parts/text/nearest.ts";
 import { shellQuote } from "../../sim/parts/text/shell-quote.ts";
 import { UsageError, withRangeErrorsAsUsage, withUsageErrors } from "../process/usage-error.ts";
 import type { RunParameters } from "../run-store/replay-command.ts";
+import { formatWorkloadArgs } from "../run-store/replay-command.ts";
 import type { UserTable } from "../tables/stored-table.ts";
 import { noFaults } from "./fault-flags.ts";
 
@@ -59,7 +63,28 @@ export function applyScenarioOptions(
       `${scenario.name} generates its own machines, workload and duration for each seed, so it does not accept a fault file, workload flags or --for`,
     );
   }
-  return mapScenario(scenario, (each) => applyOptions(each, options, recorded));
+  return mapScenario(scenario, (each) =>
+    applyOptions(applyExtension(each, options), options, recorded),
+  );
+}
+
+/** True if the workload flags set the length of the workload. */
+export function hasFixedLength(flags: WorkloadFlagValues = {}): boolean {
+  const { length, rate = [] } = withUsageErrors(() => parseWorkloadFlags(flags).load);
+  return length !== undefined || rate.some((segment) => segment.length !== undefined);
+}
+
+/** The result keeps `extension` only if its faults run. */
+function applyExtension(scenario: Scenario, options: ScenarioOptions): Scenario {
+  if (scenario.extension === undefined) return scenario;
+  const { extension, ...rest } = scenario;
+  const { faults, duration } = extension;
+  const { schedule, weather, workload, for: length, load } = options;
+  const hasOwnTimes = (weather ?? workload ?? length) !== undefined || hasFixedLength(load);
+  if (hasOwnTimes || predates(scenario.modelVersion, "0.7.0")) return rest;
+  if (schedule === undefined) return { ...scenario, faults, duration };
+  // A baseline is as long as the run that it is compared with.
+  return schedule.from === noFaults.from ? { ...rest, duration } : rest;
 }
 
 function applyOptions(
@@ -84,7 +109,9 @@ function applyOptions(
   if (table !== undefined || hasAny(overrides.table))
     current = applyTableOptions(current, table, overrides.table, toDemand(load, recorded), changes);
   if (hasAny(overrides.load))
-    current = withRangeErrorsAsUsage(() => applyWorkloadOverrides(current, overrides.load));
+    current = withRangeErrorsAsUsage(() =>
+      applyWorkloadOverrides(current, overrides.load, suggestScenario(scenario, load!)),
+    );
   if (workload !== undefined) current = prepareForOtherWorkload(current);
   if (schedule?.from === noFaults.from && schedule.faults.length === 0)
     current = removeFaults(current);
@@ -119,6 +146,12 @@ function withFlagValues(scenario: Scenario, { load = {}, workload, schedule }: S
     }),
   }));
   return { ...scenario, file: { ...file, controls } };
+}
+
+/** Names a scenario that takes workload flags: the topic with a similar name, if there is one. */
+function suggestScenario({ name }: Scenario, load: WorkloadFlagValues): string {
+  const other = findNearestName(name, coreScenarios) ?? "my-table";
+  return `${other}, as in \`quorate run ${[other, ...formatWorkloadArgs(load)].map(shellQuote).join(" ")}\``;
 }
 
 /** A recorded workload already reflects the workload flags, so only the table flags remain. */

@@ -27,17 +27,23 @@ test("a range specifies its first and last seed", (t) => {
   t.deepEqual(parseSeedRange("0x10..16"), { first: 16, last: 16 });
 });
 
+test("a number of seeds starts at seed 1", (t) => {
+  t.deepEqual(parseSeedRange("20"), { first: 1, last: 20 });
+  t.deepEqual(parseSeedRange("1"), { first: 1, last: 1 });
+  t.regex(t.throws(() => parseSeedRange("10000001"))!.message, /at most 10000000 seeds/);
+});
+
 test("the error for a reversed range suggests the correct order", (t) => {
   const error = t.throws(() => parseSeedRange("9..3"), { instanceOf: UsageError });
   t.is(error!.message, 'invalid --seeds "9..3": expected the smaller seed first, as in 3..9');
 });
 
-for (const text of ["5", "1-5", "1..", "..5", "1..2..3", "1...5"]) {
+for (const text of ["0", "-5", "2.5", "0x10", "1-5", "1..", "..5", "1..2..3", "1...5"]) {
   test(`"${text}" is not a valid range`, (t) => {
     const error = t.throws(() => parseSeedRange(text), { instanceOf: UsageError });
     t.is(
       error!.message,
-      `invalid --seeds "${text}": expected a first and a last seed, such as 1..1000`,
+      `invalid --seeds "${text}": expected a number of seeds such as 20, or a range such as 1..1000`,
     );
   });
 }

@@ -47,12 +47,13 @@ export function chooseSeed(io: Io, seedFlag: string | undefined, fileSeed?: numb
  */
 const maxSeeds = 10_000_000;
 
-/** Parses an inclusive range such as "1..1000". */
+/** Parses an inclusive range such as "1..1000", or a count of seeds that start at 1. */
 export function parseSeedRange(text: string): SeedRange {
-  const ends = /^([^.]+)\.\.([^.]+)$/.exec(text);
+  const isCount = /^0*[1-9]\d{0,14}$/.test(text);
+  const ends = /^([^.]+)\.\.([^.]+)$/.exec(isCount ? `1..${text}` : text);
   if (ends === null) {
     throw new UsageError(
-      `invalid --seeds "${text}": expected a first and a last seed, such as 1..1000`,
+      `invalid --seeds "${text}": expected a number of seeds such as 20, or a range such as 1..1000`,
     );
   }
   const first = parseSeed(ends[1]!, "the first seed of --seeds");

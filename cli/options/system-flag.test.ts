@@ -1,3 +1,4 @@
+import { fileURLToPath } from "node:url";
 import test, { type ExecutionContext } from "ava";
 import { createTestCli } from "../commands.test-helper.ts";
 
@@ -50,3 +51,31 @@ for (const [system, message] of [
     t.regex(err, message);
   });
 }
+
+const failover = "run leader-election --system mongodb --seed 7";
+
+test("a demonstration's fault lasts until the other database has failed over", async (t) => {
+  const { type } = createCli(t);
+  const { code, out } = await type(...`${failover} --report x.html`.split(" "));
+  t.is(code, 0);
+  t.regex(out, /extended +the fault on the leader lasts \d+ s instead of 4 s/);
+  t.regex(out, /^outcome: ▲ Writes unavailable for 1\d\.\d\ss/m);
+  t.is((await type("replay", "x.html")).code, 0);
+});
+
+test("an option that sets the times keeps the fault as it is written", async (t) => {
+  const { type } = createCli(t);
+  for (const flags of ["--duration 6s", "--for 6s", "--set faults.0.for=4s", "--set duration=6s"]) {
+    const given = flags.replace("faults.", "cases.0.faults.");
+    const { out } = await type(...`${failover} ${given} --no-report --json`.split(" "));
+    const { cases, changes } = JSON.parse(out);
+    t.like(cases[0].faults[0], { from: 1e6, until: 5e6 }, flags);
+    t.notRegex(JSON.stringify(changes), /extended/, flags);
+  }
+});
+
+test("a run of 0.6.0 on another database replays with its short fault", async (t) => {
+  const file = new URL("../test/released/0.6.0/other-system.json", import.meta.url);
+  const { code, out } = await createCli(t).type("replay", fileURLToPath(file));
+  t.is(code, 0, out);
+});

@@ -16,9 +16,10 @@ for (const [line, page] of [
     const { directory, type } = createTestCli(t);
     const { code, err } = await type(...line.split(" "), "--out", "lecture.html");
     const path = join("lecture.html", page);
+    const hint = /^(run|compare) all-well/.test(line) ? "; --report writes a single file" : "";
     t.is(code, 0);
     t.deepEqual(err.match(/.*--out.*/g), [
-      `quorate: note: --out specifies a folder, so the page will be ${path}`,
+      `quorate: note: --out specifies a folder, so the page will be ${path}${hint}`,
     ]);
     t.true(existsSync(join(directory, path)));
   });

@@ -24,6 +24,7 @@ import type { Io } from "../terminal/io.ts";
 import { printable } from "../terminal/printable.ts";
 import { completionMarker, isEarlierOutput } from "./earlier-output.ts";
 import {
+  checkPageHash,
   findOwners,
   hashFile,
   isInside,
@@ -67,6 +68,8 @@ export const writeNote = (io: Io, text: string): void =>
 export function canOverwrite(path: string, records = readRecordsOf([path])): boolean {
   const stats = lstatSync(path, { throwIfNoEntry: false });
   if (stats === undefined) return true;
+  const isUnchangedPage = stats.isFile() ? checkPageHash(path) : undefined;
+  if (isUnchangedPage !== undefined) return isUnchangedPage;
   if (listHashes(records, path).length > 0) return findOwners(path, records).length > 0;
   return stats.isFile() && isEarlierOutput(path);
 }

@@ -7,7 +7,7 @@ import { createHash } from "node:crypto";
 import { closeSync, lstatSync, openSync, readSync, rmSync } from "node:fs";
 import { dirname, join, relative, sep } from "node:path";
 import { isObject } from "../../scenarios/inputs/parsing.ts";
-import { readQuorateJson } from "../files/folders.ts";
+import { readQuorateJson, tryReadFile } from "../files/folders.ts";
 import { replaceFile } from "../files/write-file.ts";
 
 const outputKinds = ["run", "overview", "sweep", "matrix", "comparison", "site"] as const;
@@ -86,6 +86,19 @@ export function hashFile(path: string): string | undefined {
     closeSync(file);
   }
   return hash.digest("hex");
+}
+
+const hashText = (text: string): string => createHash("sha256").update(text).digest("hex");
+
+/** A page without a folder has no record, so it ends with its own hash. */
+export const appendPageHash = (html: string): string =>
+  `${html}<!-- quorate sha256:${hashText(html)} -->\n`;
+
+/** Returns whether such a page is unchanged, or undefined for any other file. */
+export function checkPageHash(path: string): boolean | undefined {
+  const text = /\.html?$/i.test(path) ? tryReadFile(path) : undefined;
+  const start = text?.lastIndexOf("<!-- quorate sha256:") ?? -1;
+  return start < 0 ? undefined : appendPageHash(text!.slice(0, start)) === text;
 }
 
 /** Lists the records that have the file with its present content, the nearest first. */

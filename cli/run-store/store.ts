@@ -26,15 +26,21 @@ export function chooseFolder(
   const folder = resolve(io.directory, out ?? join("store", toFileNamePart(scenario), timestamp));
   checkFolder(io, folder);
   if (out === undefined) return findUnusedPath(folder);
-  notePageInFolder(io, folder, page);
+  notePageInFolder(io, folder, page, true);
   return folder;
 }
 
 /** A user who specifies `--out lecture.html` expects a file. */
-export function notePageInFolder(io: Io, folder: string, page: string): void {
+export function notePageInFolder(
+  io: Io,
+  folder: string,
+  page: string,
+  hasReportFlag = false,
+): void {
   if (!/\.html?$/i.test(folder)) return;
   const path = printable(displayPath(io, join(folder, page)));
-  io.err.write(`quorate: note: --out specifies a folder, so the page will be ${path}\n`);
+  const hint = hasReportFlag ? "; --report writes a single file" : "";
+  io.err.write(`quorate: note: --out specifies a folder, so the page will be ${path}${hint}\n`);
 }
 
 /** @throws UsageError if the folder, which need not exist yet, is not writable */

@@ -6,6 +6,8 @@ export interface RecordedInputs {
   readonly runFile?: string;
   /** The files that a replay needs and that the run identifies only by hash. */
   readonly needed?: readonly NeededFile[];
+  /** The name of the page, if it is written without the run's other files. */
+  readonly pageName?: string;
 }
 
 export interface NeededFile {

@@ -1,4 +1,5 @@
 import type { RecordedInputs } from "../../properties/results/run-inputs.ts";
+import { shellQuote } from "../../sim/parts/text/shell-quote.ts";
 import { type Markup, markup } from "../text/escape.ts";
 import { renderDisclosure } from "./collapsed-panel.ts";
 
@@ -7,8 +8,14 @@ export const toDataUrl = (text: string): string =>
   `data:application/octet-stream;base64,${btoa(Array.from(new TextEncoder().encode(text), (byte) => String.fromCharCode(byte)).join(""))}`;
 
 /** Returns a command that needs only the page and the files that the page does not contain. */
-export const formatReportCommand = (command: string, { needed = [] }: RecordedInputs): string =>
-  [`npx quorate ${command} report.html`, ...needed.map(({ flag }) => `${flag} FILE`)].join(" ");
+export const formatReportCommand = (
+  command: string,
+  { needed = [], pageName = "report.html" }: RecordedInputs,
+): string =>
+  [
+    `npx quorate ${command} ${shellQuote(pageName)}`,
+    ...needed.map(({ flag }) => `${flag} FILE`),
+  ].join(" ");
 
 /** Shows the scenario file. The command line reads the stored run from the link `run-file`. */
 export function renderInputsPanel(inputs: RecordedInputs = {}): Markup | undefined {

@@ -27,7 +27,7 @@ import { renderRerunPanel, renderSimulator, rerunScripts, rerunStyle } from "./r
 export interface OverviewRun {
   readonly result: RunResult;
   readonly picture: OverviewPicture;
-  /** The relative URL of the run's own report. A rerun in the page has none. */
+  /** The relative URL of the run's own report. A rerun has none, nor has a page of `--report`. */
   readonly report?: string | undefined;
   /** Absent for a scenario in code. */
   readonly file?: { readonly name: string; readonly text: string } | undefined;
@@ -102,13 +102,11 @@ export function renderSection(run: OverviewRun, id: string, metrics?: readonly s
     cells: row.cells.map((cell) => cell && shortenCell(cell)),
     ...(report && { link: report + link }),
   }));
-  // The controls show their own values. Such a run has no other changed setting.
-  const changes = report ? (result.changes ?? []) : [];
   const reportLink = report && markup`<a class="button" href="${report}">Open the report</a>`;
   const command = markup`<p class="replay"><code>${result.replay}</code><span class="small soft">repeats this run, with fingerprint <span class="fingerprint">${result.fingerprint}</span>, and writes its report</span></p>`;
   return markup`<section class="scenario" id="${id}">${result.question && markup`<p class="eyebrow">${result.scenario}</p>`}<h2>${result.question || result.scenario}</h2>
 ${source && renderRerunPanel(result, id, source)}<div data-part>
-<div class="opening"><div>${result.setup && markup`<p class="setup">${result.setup.text}</p>`}${renderAnnouncements({ ...result, changes })}${renderRunAnswer(result)}${renderWarnings(result.cases)}</div>${trusted(picture.cluster)}</div>
+<div class="opening"><div>${result.setup && markup`<p class="setup">${result.setup.text}</p>`}${renderAnnouncements(result)}${renderRunAnswer(result)}${renderWarnings(result.cases)}</div>${trusted(picture.cluster)}</div>
 <div class="picture">${embedFragment(trusted(picture.charts), `${id}-`, report)}</div>
 ${renderScorecard({ ...scorecard, rows })}${!report && command}</div>
 <p class="actions">${playground && markup`<a class="button primary" href="${playground}">Change this scenario</a>`}<span data-part>${reportLink}</span>${file && markup`<a class="button" download="${file.name}" href="${toDataUrl(file.text)}">Save the scenario file</a>`}<span class="small soft" data-part>${isLesson(result) && explainVerdict(result)}</span></p>

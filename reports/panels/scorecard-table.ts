@@ -19,11 +19,16 @@ const style = `
 .scorecard td[data-heading]::before{content:attr(data-heading);display:block;font-size:12px;color:var(--soft)}}
 `;
 
+type FileLink = (file: string) => Markup;
+
 /** Renders the scorecard as a table that brings its own style. */
-export function renderScorecard({ subject, columns, rows, notes }: Scorecard): Markup {
+export function renderScorecard(
+  { subject, columns, rows, notes }: Scorecard,
+  linkFile: FileLink = (file) => markup`<a href="./${file}">Scenario file</a>`,
+): Markup {
   const headings = [subject, ...columns];
   return markup`<style>${trusted(style)}</style><div class="wide" tabindex="0" role="group" aria-label="Scorecard"><table class="scorecard"><thead><tr>${headings.map((text) => markup`<th scope="col">${text}</th>`)}</tr></thead><tbody>
-${rows.map((row) => [renderGroup(row, headings.length), renderRow(row, columns)])}</tbody></table></div>${notes.length > 0 && markup`<p class="small soft scorecard-notes">${notes.join(" ")}</p>`}`;
+${rows.map((row) => [renderGroup(row, headings.length), renderRow(row, columns, linkFile)])}</tbody></table></div>${notes.length > 0 && markup`<p class="small soft scorecard-notes">${notes.join(" ")}</p>`}`;
 }
 
 const renderGroup = ({ group }: ScorecardRow, span: number) =>
@@ -33,22 +38,22 @@ const renderGroup = ({ group }: ScorecardRow, span: number) =>
 const renderDetail = (detail: string | undefined) =>
   detail && markup`<span class="under">${detail}</span>`;
 
-function renderRow(row: ScorecardRow, columns: readonly string[]): Markup {
+function renderRow(row: ScorecardRow, columns: readonly string[], linkFile: FileLink): Markup {
   const { name, link, absence } = row;
   const cells =
     absence === undefined
-      ? row.cells.map((cell, index) => renderCell(cell, columns[index]!))
+      ? row.cells.map((cell, index) => renderCell(cell, columns[index]!, linkFile))
       : markup`<td colspan="${Math.max(columns.length, 1)}">${absence}</td>`;
   return markup`<tr><th scope="row">${link ? markup`<a href="${link}">${name}</a>` : name}${renderDetail(row.detail)}</th>${cells}</tr>
 `;
 }
 
-function renderCell(cell: ScorecardCell | undefined, heading: string): Markup {
+function renderCell(cell: ScorecardCell | undefined, heading: string, linkFile: FileLink): Markup {
   if (cell === undefined) return markup`<td class="is-absent" data-heading="${heading}">–</td>`;
   const { tone, detail, explanation, replay } = cell;
   const text = markup`<b>${isProblem(cell) && `${toneSymbols[tone!]}\u00a0`}${cell.text}</b>`;
   const note = explanation
     ? markup`<details class="under"><summary>${detail}</summary>${explanation}</details>`
     : renderDetail(detail);
-  return markup`<td class="is-${tone ?? "plain"}${cell.isTransient && " is-transient"}" data-heading="${heading}">${replay ? markup`<details><summary>${text}</summary><a href="./${replay.file}">Scenario file</a> <code>${replay.command}</code></details>` : text}${note}</td>`;
+  return markup`<td class="is-${tone ?? "plain"}${cell.isTransient && " is-transient"}" data-heading="${heading}">${replay ? markup`<details><summary>${text}</summary>${linkFile(replay.file)} <code>${replay.command}</code></details>` : text}${note}</td>`;
 }

@@ -66,11 +66,12 @@ export function renderSweepPage(view: SweepView): string {
   const question = view.question || `What happens in ${name} on ${formatSeedRange(seeds)}?`;
   // Without a study, only the grid has the commands of single runs.
   const hasGrid = !study || view.verdict !== "holds" || view.runs < view.planned;
+  const files = markup`<a href="results.jsonl">results.jsonl</a>, in the same folder as this page, has one line per run${study && markup`, and <a href="runs.csv">runs.csv</a> has their metrics`}. `;
   return renderPlainPage(
     question,
     markup`<style>${trusted(style)}</style>${renderPageHeader({ command: "sweep", subject, question, answer: describeSweepAnswer(view) })}${view.study && renderStudyWithScript(view.study)}${hasGrid && [patternSheet, renderGridSection(view)]}${renderFailureSection(view)}${renderEvidenceSection(view)}${view.coverage && renderCoverageSection(view.coverage, view.runs)}
 <section><h2>This sweep</h2><p class="replay source"><code id="again">${command}</code><button type="button" data-copy="again" hidden>Copy</button></p>
-<p class="small soft source"><a href="results.jsonl">results.jsonl</a>, in the same folder as this page, has one line per run${study && markup`, and <a href="runs.csv">runs.csv</a> has their metrics`}. With ${version}, the same seeds and settings reproduce this page byte for byte.</p></section>
+<p class="small soft source">${!view.isAlone && files}With ${version}, the same seeds and settings reproduce this page byte for byte.</p></section>
 ${hasGrid && markup`<script>${trusted(sweepScript.text)}</script>`}`,
     `'${sweepScript.digest}' '${studyScript.digest}'`,
   ).markup;
@@ -155,12 +156,17 @@ const maxFailureKinds = 40;
  * Lists each kind of failure, and then the `idle` checks, which should have failed in a control run
  * but never did.
  */
-function renderFailureSection({ failures, idle, scenarios }: SweepView): Markup | undefined {
+function renderFailureSection({
+  failures,
+  idle,
+  scenarios,
+  isAlone,
+}: SweepView): Markup | undefined {
   if (failures.length + idle.length === 0) return undefined;
   const isSingleScenario = scenarios.length === 1;
   const omittedCount = failures.length - maxFailureKinds;
   return markup`<section id="failures"><h2>Failures by kind</h2><p class="lede">Failures of the same check in the same case probably have one cause.</p>
-${failures.slice(0, maxFailureKinds).map((failure, index) => renderFailure(failure, index, scenarios))}${omittedCount > 0 && markup`<p class="note">${countOf(omittedCount, "more kind")} of failure: see results.jsonl.</p>`}${idle.map(
+${failures.slice(0, maxFailureKinds).map((failure, index) => renderFailure(failure, index, scenarios))}${omittedCount > 0 && markup`<p class="note">${countOf(omittedCount, "more kind")} of failure: see ${isAlone ? "the output of --json" : "results.jsonl"}.</p>`}${idle.map(
   ({ scenario, ...check }) =>
     markup`<article class="failure unknown"><h3>${renderVerdictBadge("unknown", "did not fail")} ${!isSingleScenario && `${scenario}: `}${formatCheckName(check)}</h3><p>This check passed on every seed of a control run in which it should fail, so it may be unable to detect the problem.</p></article>
 `,

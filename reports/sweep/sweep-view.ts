@@ -16,6 +16,8 @@ export interface SweepView {
   readonly verdict: Verdict;
   /** A signal ended the search early. */
   readonly isInterrupted?: true;
+  /** The page is written without the sweep's other files. */
+  readonly isAlone?: true;
   /** The number of completed runs, out of `planned`. */
   readonly runs: number;
   readonly planned: number;

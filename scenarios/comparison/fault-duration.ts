@@ -65,6 +65,8 @@ export function extendLeaderFault(
     ...("until" in spec && spec.until !== endOfWorkload && { until: shift(spec.until) }),
   }));
   const slowest = findSlowest(systems);
+  const subject =
+    systems.length > 1 ? `the slowest of all modeled databases (${slowest.name})` : slowest.name;
   const slower = lowersRate && !keepsLength && lowerRate(scenario, duration / shift(duration));
   return {
     scenario: mapBaseCase(scenario, () => ({
@@ -77,7 +79,7 @@ export function extendLeaderFault(
     })),
     extendedBy,
     ...(slower && { arrivals: slower.workload.arrivals }),
-    note: `the fault on the leader lasts ${lengthText(needed)} instead of ${lengthText(end - fault.from)}${keepsLength ? "" : ", and the workload is extended with it"}, because the slowest of all modeled databases (${slowest.name}) needs up to ${lengthText(getFailoverTime(slowest))} to fail over${slower ? slower.note : ""}`,
+    note: `the fault on the leader lasts ${lengthText(needed)} instead of ${lengthText(end - fault.from)}${keepsLength ? "" : ", and the workload is extended with it"}, because ${subject} needs up to ${lengthText(getFailoverTime(slowest))} to fail over${slower ? slower.note : ""}`,
   };
 }
 

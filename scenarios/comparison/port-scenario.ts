@@ -8,14 +8,21 @@ import { editScenario } from "../engine/overrides/edit-scenario.ts";
 import { type Case, type Scenario, selectCase } from "../engine/scenario.ts";
 import { computeSettleTime } from "../engine/settle-time.ts";
 import type { FileColumn } from "../scenario-file/system-case.ts";
-import { findBaseCase, findSharedQuestion, hasOwnCases, withoutColumnLevels } from "./base-case.ts";
-import { setUpColumn, translateColumnFaults } from "./column.ts";
+import {
+  findBaseCase,
+  findSharedQuestion,
+  hasOwnCases,
+  hasOwnSetup,
+  withoutColumnLevels,
+} from "./base-case.ts";
+import { type Column, setUpColumn, translateColumnFaults } from "./column.ts";
 import { explainNotComparable } from "./comparable.ts";
 import { type Contender, loadContenders } from "./contenders.ts";
+import { extendLeaderFault } from "./fault-duration.ts";
 
 /**
- * Returns the scenario with a single case on the system `NAME[:LEVEL]`. The faults keep their times
- * and hit the corresponding machines. The run checks what that system guarantees and the required
+ * Returns the scenario with a single case on the system `NAME[:LEVEL]`. The faults keep their times,
+ * except in its `extension`, and hit the corresponding machines. The run checks what that system guarantees and the required
  * expectations, and reports the base case's other expectations as skipped.
  *
  * @throws RangeError with a user-facing message if the system is unknown or cannot run the workload
@@ -82,7 +89,20 @@ export async function portScenario(scenario: Scenario, spec: string): Promise<Sc
     // The final reads must wait until this system has recovered.
     settle: computeSettleTime(scenario, [column.system]),
     cases: [portedCase],
+    ...extendForFailover(source, column),
   };
+}
+
+/** As in a comparison, only the unedited timeline of a demonstration is extended. */
+function extendForFailover(source: Scenario, column: Column): Pick<Scenario, "extension"> {
+  const edited = Object.keys(source.file?.edits ?? {});
+  const hasOwnTimes = edited.some((path) => /\b(faults|duration)\b/.test(path));
+  if (!source.isDemonstration || hasOwnSetup(source) || hasOwnTimes) return {};
+  const extended = extendLeaderFault(source, [column.system], { seed: source.seeds.first });
+  if (extended === undefined) return {};
+  const { faults, duration } = findBaseCase(extended.scenario);
+  const translated = translateColumnFaults(source, faults!, column).faults;
+  return { extension: { faults: translated, duration: duration!, note: extended.note } };
 }
 
 const moveAllCases = (scenario: Scenario, spec: string): Promise<Scenario> =>

@@ -136,6 +136,7 @@ export const scenarioKeys = {
   usesEarlierWaits: false,
   skippedControlRuns: false,
   keepsIdenticalCases: false,
+  extension: false,
   sharesConnectionLimit: false,
   sdkPresets: false,
   draws: false,

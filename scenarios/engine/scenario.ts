@@ -165,10 +165,7 @@ export interface Scenario {
   } & Pick<ScheduleOptions, "kinds" | "dense" | "timing" | "tail" | "wildClocks" | "destructive">;
   /** @deprecated Use `randomFaults`. */
   readonly swarm?: NonNullable<Scenario["randomFaults"]>;
-  /**
-   * Gives the servers random scheduling priorities (PCT), which change `priorities - 1` times
-   * during the run.
-   */
+  /** Gives the servers random scheduling priorities (PCT), which change `priorities - 1` times. */
   readonly priorities?: number;
   /** The cases that get the same random faults. Defaults to `cases`; see `selectCase`. */
   readonly faultPeers?: readonly Case[];
@@ -210,6 +207,8 @@ export interface Scenario {
   readonly sharesConnectionLimit?: true;
   /** Set by `applySetupRule`: the number of control runs that it has removed. */
   readonly skippedControlRuns?: number;
+  /** Set by `--system`: a longer timeline that covers the failover, unless an option sets the times. */
+  readonly extension?: Pick<Scenario, "faults" | "duration"> & { readonly note: string };
   /** Set by `compare`, and by `replay` for releases up to 0.5.0: identical cases are not merged. */
   readonly keepsIdenticalCases?: true;
   /** Set by `replay` for releases up to 0.5.0, in which `client.sdk` selected other values. */

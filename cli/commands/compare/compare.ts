@@ -1,5 +1,6 @@
 import { type Command, Option } from "commander";
 import { readScenarioIndex } from "../../catalog/scenario-index.ts";
+import { reportOption } from "../../options/report-flag.ts";
 import { seedHelp } from "../../options/seed.ts";
 import { collect } from "../../options/settings.ts";
 import { withLoadFlags } from "../../options/workload/load-flags.ts";
@@ -50,7 +51,7 @@ const withCompareOptions = (command: Command): Command =>
     .addOption(
       new Option(
         "--seeds <a..b>",
-        "run every seed from a to b, and report distributions and paired differences",
+        "run seeds a to b (20 means 1..20), and report distributions and paired differences",
       ).conflicts("seed"),
     )
     .option("--verbose", "print every metric and the setup of each system")
@@ -72,6 +73,7 @@ const withCompareOptions = (command: Command): Command =>
     .addOption(
       new Option("--no-report", "do not write a report or create a folder").conflicts("out"),
     )
+    .addOption(reportOption("pacelc"))
     .option("--no-color", "disable colors, like the NO_COLOR environment variable");
 
 const examples = formatExamples(

@@ -4,9 +4,7 @@ import type { CompareOptions, Contender } from "../../../scenarios/comparison/co
 import { loadContenders } from "../../../scenarios/comparison/contenders.ts";
 import { distributeChanges } from "../../../scenarios/comparison/setting-changes.ts";
 import { applyTopologyChanges } from "../../../scenarios/engine/overrides/topology-changes.ts";
-import type { WorkloadOverrides } from "../../../scenarios/engine/overrides/workload-overrides.ts";
 import type { Case, Scenario } from "../../../scenarios/engine/scenario.ts";
-import { parseWorkloadFlags } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
 import { databaseNames, listedSystems } from "../../../scenarios/systems/registry/databases.ts";
 import { at } from "../../../sim/kernel/time.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
@@ -18,21 +16,17 @@ import { readScenarioIndex } from "../../catalog/scenario-index.ts";
 import { readFaultFlags, rejectLateFaults } from "../../options/fault-flags.ts";
 import { type Parallelism, parseParallelism } from "../../options/jobs.ts";
 import { getLoadOptions } from "../../options/parameter-flag.ts";
-import { applyScenarioOptions } from "../../options/scenario-options.ts";
+import { applyScenarioOptions, hasFixedLength } from "../../options/scenario-options.ts";
 import { type ChosenSeed, chooseSeed, parseSeedRange } from "../../options/seed.ts";
 import { parseChanges } from "../../options/settings.ts";
 import { type LoadFlags, readTableAndWorkload } from "../../options/workload/load-flags.ts";
-import {
-  rejectAsUsage,
-  UsageError,
-  withRangeErrorsAsUsage,
-  withUsageErrors,
-} from "../../process/usage-error.ts";
+import { rejectAsUsage, UsageError, withRangeErrorsAsUsage } from "../../process/usage-error.ts";
 import type { SeedRange } from "../../run-store/replay-command.ts";
 import { formatTableArgs, formatWorkloadArgs } from "../../run-store/replay-command.ts";
+import type { PageFlag } from "../../run-store/single-page.ts";
 import type { Io } from "../../terminal/io.ts";
 
-export interface CompareFlags extends LoadFlags {
+export interface CompareFlags extends LoadFlags, PageFlag {
   readonly systems?: string;
   readonly faults?: string;
   readonly set?: readonly string[];
@@ -125,7 +119,7 @@ export async function loadComparison(io: Io, input: CompareInput): Promise<Compa
   const deadline = parseDuration(changes["client.timeout"] ?? "");
   const options = {
     keepsFaults: flags.faults !== undefined,
-    keepsLength: withUsageErrors(() => hasFixedLength(parseWorkloadFlags(load.load ?? {}).load)),
+    keepsLength: hasFixedLength(load.load),
     lowersRate: flags.rate === undefined && !flags.set?.some((each) => /\brate\b/.test(each)),
     references: await Promise.all(listedSystems.map((each) => each.load([]))),
     ...(deadline === undefined ? {} : { deadline }),
@@ -176,9 +170,6 @@ function applyOptions(source: Scenario, options: Parameters<typeof applyScenario
     ...(compared && { compared: restoreExpectations(compared) }),
   };
 }
-
-const hasFixedLength = ({ length, rate = [] }: WorkloadOverrides): boolean =>
-  length !== undefined || rate.some((segment) => segment.length !== undefined);
 
 export const formatCompareReplay = (
   { replayWords }: CompareRequest,

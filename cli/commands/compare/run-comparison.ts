@@ -61,7 +61,7 @@ export async function sweepComparison(io: Io, request: CompareRequest, seeds: Se
   const manner = { changes: parseChanges(flags.set), ...input.load, ...input.faults };
   const plan = { scenarios: [scenario.name], seeds, manner, compared: flags.systems ?? "all" };
   const sweep = { plan, requested: [scenario], flags };
-  const folder = flags.report ? await openSweepFolder(io, sweep) : undefined;
+  const folder = flags.report && !flags.page ? await openSweepFolder(io, sweep) : undefined;
   const resumed = folder?.journal.earlierRuns.length;
   if (resumed) io.err.write(`quorate: resumed after ${countOf(resumed, "seed")}\n`);
   let hasResults = Boolean(resumed);

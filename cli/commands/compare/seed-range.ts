@@ -16,7 +16,7 @@ import { createPaint, getOutputWidth, renderParagraph } from "../../terminal/ter
 import { seedComparisonToJson } from "./comparison-json.ts";
 import { type CompareRequest, formatCompareReplay } from "./request.ts";
 import { sweepComparison } from "./run-comparison.ts";
-import { chooseComparisonFolder, shortenComparePaths, storeComparison } from "./single-seed.ts";
+import { chooseComparisonPage, shortenComparePaths, storeComparison } from "./single-seed.ts";
 import { renderColumnNotes } from "./table.ts";
 
 const maxLines = 40;
@@ -28,7 +28,7 @@ export async function compareSeeds(
   { first, last }: SeedRange,
 ): Promise<ExitCode> {
   const { flags, scenario } = request;
-  const folder = chooseComparisonFolder(io, request);
+  const reportPath = chooseComparisonPage(io, request);
   const collector = createComparisonStudy();
   const { lines, discard } = await sweepComparison(io, request, { first, last });
   for (const { comparison } of lines) collector.add(comparison!);
@@ -38,15 +38,14 @@ export async function compareSeeds(
   const { outcome, points } = study;
   const subject = `${scenario.name}, ${formatSeedRange({ first, last })}`;
   const json = { ...seedComparisonToJson(results, command), verdict, outcome, points };
-  if (folder !== undefined) {
+  if (reportPath !== undefined) {
     const notes = describeSeedResults(results, true);
     const title = results.question || scenario.name;
     const page = renderStudyPage({
       ...shortenComparePaths(io, request, { title, subject, command, study, notes }),
       formatReplay: (...run) => shortenComparePaths(io, request, formatReplay(...run)),
     });
-    storeComparison(io, folder, request, command, json, [
-      { name: "report.html", contents: [page] },
+    storeComparison(io, reportPath, request, command, json, page, [
       { name: "runs.csv", contents: formatRunsCsv(study) },
     ]);
     discard();
@@ -78,7 +77,7 @@ export async function compareSeeds(
         : wrap(
             `--verbose shows ${omitted}the passed checks, every metric and each system's setup.`,
           ),
-      folder === undefined ? "" : `report: ${displayPath(io, `${folder}/report.html`)}\n`,
+      reportPath === undefined ? "" : `report: ${printable(displayPath(io, reportPath))}\n`,
       renderStudyOutcome(study, paint),
       `verdict: ${paint.verdict[verdict](verdict)}${reason ? ` — ${printable(reason)}` : ""}\n`,
       `replay: ${printable(command)}\n`,

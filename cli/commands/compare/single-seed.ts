@@ -1,3 +1,4 @@
+import { dirname, join } from "node:path";
 import { shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
 import { capitalize } from "../../../properties/outcome/findings.ts";
 import { getCheckName } from "../../../properties/results/check-aliases.ts";
@@ -22,6 +23,7 @@ import { type ExitCode, exitCode } from "../../process/exit-code.ts";
 import { readVersionFields } from "../../process/version.ts";
 import { chooseTempFolder, type OutputFile, stageFiles } from "../../run-store/output-folder.ts";
 import { chooseRunFolder, commitRunFolder, reportFileNames } from "../../run-store/run-folder.ts";
+import { choosePage, writePage } from "../../run-store/single-page.ts";
 import { displayPath, linkLatest } from "../../run-store/store.ts";
 import { collectInputs, listInputPaths } from "../../run-store/stored-inputs.ts";
 import type { Io } from "../../terminal/io.ts";
@@ -43,34 +45,34 @@ import { renderColumnNotes, renderComparisonTable } from "./table.ts";
 
 export async function compareOnce(io: Io, request: CompareRequest): Promise<ExitCode> {
   const { scenario, seed, flags } = request;
-  const folder = chooseComparisonFolder(io, request);
+  const reportPath = chooseComparisonPage(io, request);
   const replay = formatCompareReplay(request, "--seed", String(seed));
   const comparison = await runColumns(io, request, planComparison);
   const json = comparisonToJson(comparison, replay);
-  if (folder !== undefined) {
+  if (reportPath !== undefined) {
     const file = scenario.file?.content;
     const shown = shortenComparePaths(io, request, [
       comparison,
       replay,
       file && { inputs: { file } },
     ] as const);
-    const page = { name: "report.html", contents: [renderComparison(...shown)] };
-    storeComparison(io, folder, request, replay, json, [page]);
+    storeComparison(io, reportPath, request, replay, json, renderComparison(...shown));
   }
-  const reportPath = folder === undefined ? undefined : displayPath(io, `${folder}/report.html`);
   io.out.write(
     flags.json
       ? `${printableJson(json, 2)}\n`
-      : `${renderText(io, request, comparison)}${reportPath === undefined ? "" : `report: ${printable(reportPath)}\n`}replay: ${printable(replay)}\n`,
+      : `${renderText(io, request, comparison)}${reportPath === undefined ? "" : `report: ${printable(displayPath(io, reportPath))}\n`}replay: ${printable(replay)}\n`,
   );
   return exitCode[decideComparison(comparison.systems)];
 }
 
-export function chooseComparisonFolder(io: Io, request: CompareRequest): string | undefined {
+/** Returns the path of the page, which is in the comparison's folder unless `--report` names it. */
+export function chooseComparisonPage(io: Io, request: CompareRequest): string | undefined {
   const { flags, scenario, seeds } = request;
-  if (!flags.report) return undefined;
+  if (!flags.report || flags.page !== undefined) return choosePage(io, flags);
   const names = seeds ? [...reportFileNames, "runs.csv"] : reportFileNames;
-  return chooseRunFolder(io, "comparison", `compare-${scenario.name}`, flags.out, names);
+  const folder = chooseRunFolder(io, "comparison", `compare-${scenario.name}`, flags.out, names);
+  return join(folder, "report.html");
 }
 
 export const shortenComparePaths = <Data>(
@@ -81,12 +83,15 @@ export const shortenComparePaths = <Data>(
 
 export function storeComparison(
   io: Io,
-  folder: string,
+  reportPath: string,
   { flags, contenders, scenario, seed, seeds, input }: CompareRequest,
   replay: string,
   json: object,
-  files: readonly OutputFile[],
+  page: string,
+  files: readonly OutputFile[] = [],
 ): void {
+  if (flags.page !== undefined) return writePage(io, reportPath, page);
+  const folder = dirname(reportPath);
   const config = {
     tool: "quorate",
     ...readVersionFields(),
@@ -103,6 +108,7 @@ export function storeComparison(
   };
   const staged = chooseTempFolder(folder);
   stageFiles(io, staged, [
+    { name: "report.html", contents: [page] },
     ...files,
     { name: "results.json", contents: [`${JSON.stringify(json, undefined, 2)}\n`] },
     { name: "config.json", contents: [`${JSON.stringify(config, undefined, 2)}\n`] },

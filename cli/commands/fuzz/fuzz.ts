@@ -39,7 +39,7 @@ export const fuzzCommand: CommandFactory = (io, done) => {
         "search for this long; default 1min unless --seeds is given",
       ).conflicts("timeBudget"),
     )
-    .option("--seeds <a..b>", "run exactly the seeds from a to b")
+    .option("--seeds <a..b>", "run exactly the seeds from a to b (20 means 1..20)")
     .addOption(
       new Option("--first-seed <n>", "start a timed search at this seed; default 1").conflicts(
         "seeds",

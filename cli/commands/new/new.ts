@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { basename, extname, resolve } from "node:path";
 import { copyScenarioFile } from "../../../scenarios/scenario-file/copy.ts";
-import { didYouMean, oneOf } from "../../../sim/parts/text/nearest.ts";
+import { didYouMean, findNearestName, oneOf } from "../../../sim/parts/text/nearest.ts";
 import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
 import { findScenario, readCatalogText } from "../../catalog/catalog.ts";
 import { readScenarioIndex } from "../../catalog/scenario-index.ts";
@@ -57,7 +57,9 @@ const templates: Readonly<Record<string, readonly Template[]>> = {
 export const newCommand: CommandFactory = (io, done) =>
   createCommand(io, "new", "create a starter file for your own scenario or protocol")
     .argument("<what>", Object.keys(templates).join(" or "))
-    .argument("<file>", "the file to create, such as mine.yaml or store.mjs; it must not exist yet")
+    // The action requires the file, so that its error can name the complete command.
+    .argument("[file]", "the file to create, such as mine.yaml or store.mjs; it must not exist yet")
+    .usage("[options] <what> <file>")
     .option("--from <name>", "copy a named scenario into a YAML or JSON file")
     .addHelpText(
       "after",
@@ -75,8 +77,16 @@ export const newCommand: CommandFactory = (io, done) =>
         },
       ),
     )
-    .action(async (kind: string, file: string, { from }: { from?: string }) => {
+    .action(async (kind: string, file: string | undefined, { from }: { from?: string }) => {
       const formats = Object.hasOwn(templates, kind) ? templates[kind] : undefined;
+      if (file === undefined) {
+        const nearest = findNearestName(kind, Object.keys(templates));
+        const command =
+          nearest === undefined || extname(kind) !== ""
+            ? formatCommand("scenario", kind, from)
+            : formatCommand(nearest, "mine", from);
+        throw new UsageError(`new requires a template and a file: did you mean ${command}?`);
+      }
       if (formats === undefined) {
         throw new UsageError(
           `unknown template "${kind}"${didYouMean(kind, Object.keys(templates))}`,
@@ -84,8 +94,9 @@ export const newCommand: CommandFactory = (io, done) =>
       }
       const template = formats.find(({ extensions }) => extensions.includes(extname(file)));
       if (template === undefined) {
+        const example = extname(file) === "" ? `, as in ${formatCommand(kind, file, from)}` : "";
         throw new UsageError(
-          `unsupported file name "${file}": expected a name that ends in ${oneOf(formats.flatMap(({ extensions }) => extensions))}`,
+          `unsupported file name "${file}": expected a name that ends in ${oneOf(formats.flatMap(({ extensions }) => extensions))}${example}`,
         );
       }
       if (from !== undefined && template.description !== dataFileDescription)
@@ -103,6 +114,13 @@ export const newCommand: CommandFactory = (io, done) =>
       );
       done(exitCode.holds);
     });
+
+/** Completes the name of the file, if it lacks an extension. */
+function formatCommand(kind: string, file: string, from: string | undefined): string {
+  const name = extname(file) === "" ? file + templates[kind]![0]!.extensions[0] : file;
+  const words = ["quorate", "new", kind, name, ...(from === undefined ? [] : ["--from", from])];
+  return `\`${words.map(shellQuote).join(" ")}\``;
+}
 
 async function readScenarioToCopy({ scenarios }: Io, name: string): Promise<string> {
   const text = await readCatalogText({ scenarios }, name);

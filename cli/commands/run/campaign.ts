@@ -52,7 +52,7 @@ export async function runCampaign(
     flags: {
       ...flags,
       metrics: flags.metrics?.map(toStandardMetric),
-      shrink: flags.shrink !== false && flags.report && !input && !flags.check,
+      shrink: flags.shrink !== false && flags.report && !flags.page && !input && !flags.check,
     },
   };
   if (requested.length > 1) return exitCode[(await runSweep(io, { ...sweep, inputs: {} })).verdict];

@@ -16,7 +16,7 @@ import {
   renderFields,
   renderParagraph,
 } from "../../terminal/terminal.ts";
-import { describeRunChanges } from "./run-changes.ts";
+import { describeExtension, describeRunChanges } from "./run-changes.ts";
 import type { RunRequest } from "./run-request.ts";
 import { findLoadEnd } from "./run-request.ts";
 import { listTableLines } from "./table-lines.ts";
@@ -66,6 +66,7 @@ export function renderShortHeader(request: RunRequest, paint: Paint, width: numb
 }
 
 const listInputLines = (request: RunRequest, { parameters, input } = request): readonly Field[] => [
+  ...describeExtension(request.scenario).map(({ name, text }): Field => [name, text]),
   ...listTableLines(request),
   ...(parameters.load === undefined
     ? []

@@ -13,6 +13,7 @@ import { isFile } from "../../catalog/user-scenario/path.ts";
 import { isOverviewPlayground } from "../../run-store/earlier-output.ts";
 import { canOverwrite, type StagedFolder, writeOutput } from "../../run-store/output-folder.ts";
 import { isInside, type OutputOwner } from "../../run-store/output-record.ts";
+import { writePage } from "../../run-store/single-page.ts";
 import { displayPath } from "../../run-store/store.ts";
 import { listInputPaths } from "../../run-store/stored-inputs.ts";
 import type { Io } from "../../terminal/io.ts";
@@ -23,10 +24,13 @@ import { readOverviewWorker, readWorkerBundle } from "../site/worker-bundle.ts";
 import { createRerunSource } from "./rerun-source.ts";
 import type { RunRequest } from "./run-request.ts";
 
-/** @param finished the run of each request */
+/**
+ * @param files the overview's folders, or the path of a page that links to no other file
+ * @param finished the run of each request
+ */
 export async function writeOverviewPage(
   io: Io,
-  files: OutputOwner & { readonly folders: readonly StagedFolder[] },
+  files: (OutputOwner & { readonly folders: readonly StagedFolder[] }) | string,
   requests: readonly RunRequest[],
   finished: readonly OverviewRun[],
   command: string,
@@ -49,9 +53,11 @@ export async function writeOverviewPage(
   // Links encode a file's text, so its paths are shortened first.
   const [runs, replay] = shortenPaths([withFiles, command] as const, io.directory, inputs);
   const links = runs.map(linkPlayground);
-  const playground = links.some(Boolean) ? renderPlayground(io, files.root) : undefined;
+  const isAlone = typeof files === "string";
+  const playground = !isAlone && links.some(Boolean) ? renderPlayground(io, files.root) : undefined;
   const linked = runs.map((run, at) => (playground ? { ...run, playground: links[at] } : run));
   const page = renderOverview(linked, replay, requests[0]!.flags.metrics, simulator);
+  if (isAlone) return writePage(io, files, page);
   const pages = [
     { name: "overview.html", contents: [page] },
     ...(playground ? [{ name: "playground.html", contents: [playground] }] : []),

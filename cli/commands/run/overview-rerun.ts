@@ -39,7 +39,9 @@ export async function rerunSection({ id, source, values }: RerunRequest): Promis
     ...{ seed: parameters.seed, changes, mode: "fast" },
     ...{ record: true, skipsWindows: true, hashStates: false },
   });
-  const result = { ...recording.result, replay: replayCommand({ ...parameters, changes }) };
+  const replay = replayCommand({ ...parameters, changes });
+  // The controls show their own values. Such a run has no other changed setting.
+  const result = { ...recording.result, replay, changes: [] };
   const picture = renderOverviewPicture(recording, listAnswerCases(scenario.answer, result.cases));
   return renderSection({ result, picture }, id, metrics).markup;
 }

@@ -17,6 +17,7 @@ import {
 } from "../../run-store/output-folder.ts";
 import { formatRunOptions, replayCommand } from "../../run-store/replay-command.ts";
 import { noteOutdatedOverview } from "../../run-store/run-folder.ts";
+import { choosePage } from "../../run-store/single-page.ts";
 import { chooseFolder, displayPath, linkLatest } from "../../run-store/store.ts";
 import { type Io, withoutOutput } from "../../terminal/io.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
@@ -32,14 +33,16 @@ type OverviewFiles = ReturnType<typeof chooseOverviewFiles>;
 
 export async function runOverview(io: Io, requests: readonly RunRequest[]): Promise<ExitCode> {
   const { flags } = requests[0]!;
-  const files = flags.report ? chooseOverviewFiles(io, requests) : undefined;
+  const singlePage = choosePage(io, flags);
+  const files = flags.report && !singlePage ? chooseOverviewFiles(io, requests) : undefined;
   const runs = await runAndPrint(io, requests, files);
   const results = runs.map(({ result }) => result);
   const isInterrupted = runs.length < requests.length;
   const replay = formatReplay(requests);
   // The page would look like the result of the whole command.
-  if (files && !isInterrupted) await writePage(io, requests, files, runs, replay);
-  const report = files && !isInterrupted ? displayPath(io, files.page) : null;
+  const page = isInterrupted ? undefined : (singlePage ?? files?.page);
+  if (page) await writePage(io, requests, files ?? page, runs, replay);
+  const report = page ? displayPath(io, page) : null;
   const { verdict, sentence } = isInterrupted
     ? summarizeInterruption(results, requests.length)
     : summarizeRuns(results);
@@ -132,20 +135,22 @@ function summarizeInterruption(results: readonly RunResult[], count: number) {
     : { verdict, sentence: `${prefix} ${sentence}` };
 }
 
+/** @param files the overview's folders, or the path of a page without them */
 async function writePage(
   io: Io,
   requests: readonly RunRequest[],
-  files: OverviewFiles,
+  files: OverviewFiles | string,
   finished: readonly ScenarioRun[],
   replay: string,
 ): Promise<void> {
   const { flags } = requests[0]!;
+  // The playground's code is needed only here.
+  const { writeOverviewPage } = await import("./overview-page.ts");
+  if (typeof files === "string") return writeOverviewPage(io, files, requests, finished, replay);
   const runs = finished.map((run, index) => ({
     ...run,
     report: relativeUrl(files.root, join(files.folders[index]!.folder, "report.html")),
   }));
-  // The playground's code is needed only here.
-  const { writeOverviewPage } = await import("./overview-page.ts");
   await writeOverviewPage(io, files, requests, runs, replay);
   if (flags.out === undefined) {
     linkLatest(io, files.root);

@@ -1,10 +1,14 @@
 import type { RunChange } from "../../../properties/results/run-result.ts";
+import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { formatDuration } from "../../../sim/parts/text/duration-text.ts";
 import { parseLength } from "../../options/scenario-options.ts";
 import { describeUserTable } from "../../options/workload/user-table.ts";
 import type { RunParameters } from "../../run-store/replay-command.ts";
 import { formatWorkloadArgs } from "../../run-store/replay-command.ts";
+
+export const describeExtension = ({ extension }: Scenario): readonly RunChange[] =>
+  extension ? [{ name: "extended", text: extension.note }] : [];
 
 /**
  * Describes how flags other than settings changed the scenario, for readers of the report who did

@@ -2,8 +2,10 @@ import { basename, dirname, join } from "node:path";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { readClaimIds, type SelectedClaim } from "../../options/claim-ids.ts";
 import { parseParallelism } from "../../options/jobs.ts";
+import { parseSeedRange } from "../../options/seed.ts";
 import { type ExitCode, exitCode } from "../../process/exit-code.ts";
 import { formatVersion, readVersion, readVersionFields } from "../../process/version.ts";
+import type { SeedRange } from "../../run-store/replay-command.ts";
 import { notePageInFolder } from "../../run-store/store.ts";
 import type { Io } from "../../terminal/io.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
@@ -52,6 +54,8 @@ export async function runClaims(
   return exitCode[evaluation.verdict];
 }
 
+const formatRange = ({ first, last }: SeedRange): string => `${first} to ${last}`;
+
 function renderHeader(
   io: Io,
   selected: readonly SelectedClaim[],
@@ -61,7 +65,7 @@ function renderHeader(
   const seed = selectClaimSeed(io, flags.seed, "the first seed of each scenario");
   const lines: readonly Field[] = [
     ["claims", selected.map(({ id }) => id).join(", ")],
-    seeds === undefined ? ["seed", seed] : ["seeds", seeds.replace("..", " to ")],
+    seeds === undefined ? ["seed", seed] : ["seeds", formatRange(parseSeedRange(seeds))],
     ...labelFirst("settings", set),
   ];
   return `${paint.bold(formatVersion(readVersion()))}\n${renderFields(lines, getOutputWidth(io.out))}\n`;

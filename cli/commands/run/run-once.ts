@@ -32,6 +32,7 @@ import { getLogParseStats } from "../../options/workload-input.ts";
 import { type ExitCode, exitCode } from "../../process/exit-code.ts";
 import { limitGrowthOfLargeHeap } from "../../process/v8-flags.ts";
 import { chooseTempFolder, type StagedFolder } from "../../run-store/output-folder.ts";
+import { choosePage } from "../../run-store/single-page.ts";
 import { displayPath } from "../../run-store/store.ts";
 import { formatControls } from "../../terminal/control-text.ts";
 import type { Io } from "../../terminal/io.ts";
@@ -62,7 +63,7 @@ import { runSeedInParallel, type SeedRunResult } from "./run-seed.ts";
 import { countLines, renderShortResult } from "./short-result.ts";
 import { shrinkForReport } from "./shrink-for-report.ts";
 import { warnAboutSize } from "./size-warning.ts";
-import { chooseFolderFor, commitRun, stageRun } from "./store-run.ts";
+import { chooseFolderFor, commitRun, stageRun, storeReport } from "./store-run.ts";
 
 /** The default output fits on one screen, whose last lines are reserved for the summary. */
 const [maxLines, maxSummaryLines] = [40, 6];
@@ -83,7 +84,9 @@ export async function runOnce(io: Io, request: RunRequest, part?: OverviewPart) 
   const checksTargets = hasTargets(request.targets);
   // Targets need a plan, so a workload that has none is rejected before the run.
   if (checksTargets) planCases(toPlanOptions(request), scenario);
-  const folder = part?.staged?.folder ?? (flags.report ? chooseFolderFor(io, request) : undefined);
+  const hasFolder = flags.report && flags.page === undefined;
+  const folder = part?.staged?.folder ?? (hasFolder ? chooseFolderFor(io, request) : undefined);
+  const page = part === undefined ? choosePage(io, flags) : undefined;
   const paint = createPaint(io.out, io, flags.color);
   const printsDetails = !flags.json && !flags.quiet;
   const width = getOutputWidth(io.out);
@@ -112,9 +115,10 @@ export async function runOnce(io: Io, request: RunRequest, part?: OverviewPart) 
   if (printsDetails) io.out.write(withNames(renderDetails(request, result, header, paint, width)));
   if (bills !== undefined && !flags.json) io.out.write(renderBills(bills, paint, width));
   if (advised && !flags.json) io.out.write(advised.text);
+  const minimalRun = (folder ?? page) && shrinkForReport(io, request, billed);
+  const recording = { ...output.recording, result, ...(minimalRun && { leastRun: minimalRun }) };
+  if (page !== undefined) storeReport(io, page, request, { ...output, recording });
   if (folder !== undefined) {
-    const minimalRun = shrinkForReport(io, request, billed);
-    const recording = { ...output.recording, result, ...(minimalRun && { leastRun: minimalRun }) };
     part?.interruption?.throwIfAborted();
     const staged = part?.staged ?? chooseTempFolder(folder);
     const bytes = stageRun(io, staged, request, { ...output, recording });
@@ -124,7 +128,8 @@ export async function runOnce(io: Io, request: RunRequest, part?: OverviewPart) 
       (printsDetails ? io.out : io.err).write(note);
     }
   }
-  const summary = { result, folder, milliseconds, isDeterministic };
+  const reportPath = page ?? (folder && `${folder}/report.html`);
+  const summary = { result, reportPath, milliseconds, isDeterministic };
   const json = toRunJson(
     io,
     request,
@@ -136,9 +141,10 @@ export async function runOnce(io: Io, request: RunRequest, part?: OverviewPart) 
       ? `${printableJson(json, 2)}\n`
       : withNames(renderSummary(io, request, summary, paint)),
   );
-  const picture = part?.staged
-    ? renderOverviewPicture(output.recording, listAnswerCases(scenario.answer, result.cases))
-    : noPicture;
+  const picture =
+    part && flags.report
+      ? renderOverviewPicture(output.recording, listAnswerCases(scenario.answer, result.cases))
+      : noPicture;
   return { result, json, picture, code: chooseExitCode(result, checksTargets) };
 }
 
@@ -246,7 +252,7 @@ function toRunJson(
 
 interface RunSummary {
   readonly result: RunResult;
-  readonly folder: string | undefined;
+  readonly reportPath: string | undefined;
   readonly milliseconds: number;
   readonly isDeterministic: boolean;
 }
@@ -255,7 +261,7 @@ interface RunSummary {
 function renderSummary(
   io: Io,
   request: RunRequest,
-  { result, folder, milliseconds, isDeterministic }: RunSummary,
+  { result, reportPath, milliseconds, isDeterministic }: RunSummary,
   paint: Paint,
 ): string {
   const { flags, input } = request;
@@ -303,7 +309,7 @@ function renderSummary(
   const fields = lines.length === 0 ? "" : renderFields(lines, getOutputWidth(io.out));
   // A wrapped or shortened path could not be opened.
   const report =
-    folder === undefined ? "" : `report  ${printable(displayPath(io, `${folder}/report.html`))}\n`;
+    reportPath === undefined ? "" : `report  ${printable(displayPath(io, reportPath))}\n`;
   const controls = result.controls
     ? renderParagraph(formatControls(result.controls), getOutputWidth(io.out))
     : "";

@@ -24,6 +24,7 @@ import { chooseWorkload, type WorkloadInput } from "../../options/workload-input
 import { UsageError } from "../../process/usage-error.ts";
 import type { SeedRange } from "../../run-store/replay-command.ts";
 import { type RunParameters, replayCommand } from "../../run-store/replay-command.ts";
+import type { PageFlag } from "../../run-store/single-page.ts";
 import type { Io } from "../../terminal/io.ts";
 import type { OutputFlags } from "../command.ts";
 import { readPrices } from "./price-file.ts";
@@ -31,6 +32,7 @@ import { readPrices } from "./price-file.ts";
 export interface RunFlags
   extends FaultFlags,
     LoadFlags,
+    PageFlag,
     SdkFlag,
     SystemFlag,
     TargetFlags,

@@ -7,7 +7,7 @@ import { UsageError } from "../../process/usage-error.ts";
 import type { Io } from "../../terminal/io.ts";
 import { type RunControl, runCases } from "./case-tasks.ts";
 import { findDifference } from "./determinism.ts";
-import { describeRunChanges } from "./run-changes.ts";
+import { describeExtension, describeRunChanges } from "./run-changes.ts";
 import { createRunOptions, findLoadEnd, type RunRequest } from "./run-request.ts";
 
 export interface SeedRunOptions {
@@ -74,6 +74,7 @@ function planSeed(request: RunRequest, { seed, record, scratch, onProgress }: Se
     const hadFaults = output.recording.result.cases.some(({ evidence }) => evidence?.faults !== 0);
     const changes = [
       ...(output.recording.result.changes ?? []),
+      ...describeExtension(request.scenario),
       ...describeRunChanges(request.parameters, hadFaults, findLoadEnd(request)),
     ];
     const { sentence, checkSummary, explanation, controls } = output.recording.result;

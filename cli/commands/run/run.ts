@@ -3,6 +3,7 @@ import { findScenario, loadAllScenarios } from "../../catalog/catalog.ts";
 import { withSystemSuffix } from "../../catalog/system-suffix.ts";
 import { maxCostOption, maxThrottledOption } from "../../options/capacity-targets.ts";
 import { getLoadOptions } from "../../options/parameter-flag.ts";
+import { reportOption } from "../../options/report-flag.ts";
 import { sdkOption } from "../../options/sdk-flag.ts";
 import { seedHelp } from "../../options/seed.ts";
 import { collect } from "../../options/settings.ts";
@@ -12,6 +13,7 @@ import { withLoadFlags } from "../../options/workload/load-flags.ts";
 import type { ExitCode } from "../../process/exit-code.ts";
 import { UsageError } from "../../process/usage-error.ts";
 import type { SeedRange } from "../../run-store/replay-command.ts";
+import { choosePage } from "../../run-store/single-page.ts";
 import { type Io, withoutOutput } from "../../terminal/io.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../command.ts";
 import { runCampaign } from "./campaign.ts";
@@ -47,7 +49,7 @@ const withMainOptions = (command: Command): Command =>
     .addOption(
       new Option(
         "--seeds <a..b>",
-        "run every seed from a to b, and show the distributions",
+        "run seeds a to b (20 means 1..20), and show the distributions",
       ).conflicts(["seed", "traceAll", "checkDeterminism"]),
     )
     .addOption(
@@ -67,6 +69,13 @@ const withMainOptions = (command: Command): Command =>
     .addOption(systemOption().conflicts("claims"))
     .addOption(sdkOption())
     .option("--json", "print only one JSON document on standard output")
+    .addOption(
+      new Option("--no-report", "do not write a report or create a folder").conflicts([
+        "out",
+        "traceAll",
+      ]),
+    )
+    .addOption(reportOption("reportOnly", "traceAll", "claims"))
     .option(
       "--out <dir>",
       "write the run to this folder; default store/<scenario>/<instant> (none for --claims)",
@@ -148,12 +157,6 @@ const withAdvancedOptions = (command: Command): Command =>
     )
     .option("--max-events <n>", "stop after this many events, with the verdict unknown")
     .addOption(
-      new Option("--no-report", "do not write a report or create a folder").conflicts([
-        "out",
-        "traceAll",
-      ]),
-    )
-    .addOption(
       new Option(
         "--report-only",
         "write only the report, results and config, without the history and trace",
@@ -217,6 +220,7 @@ async function runNamed(
   flags: RunFlags,
   command: Command,
 ): Promise<ExitCode> {
+  choosePage(io, flags);
   if (await isFaultMatrix(io, names, flags))
     return (await import("../sweep/fault-matrix.ts")).runMatrix(
       io,
@@ -262,7 +266,9 @@ async function runNamed(
     if (others.length > 0) chooseOverviewFiles(silent, requests);
     else chooseFolderFor(silent, request);
   }
-  const code = await runCampaign(withoutOutput(io), request, seeds, scenarios);
+  const studyFlags = flags.page ? { ...flags, report: false, page: undefined } : flags;
+  const study = { ...request, flags: studyFlags };
+  const code = await runCampaign(withoutOutput(io), study, seeds, scenarios);
   return (await runEach()) || code;
 }
 

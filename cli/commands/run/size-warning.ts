@@ -31,7 +31,7 @@ export function warnAboutSize({
     seconds += events / eventsPerSecond + size.gsiUpdates * share * secondsPerGsiUpdate;
     bytes += sent * bytesPerRequest + traceLines * bytesPerTraceLine;
   }
-  const writesAllFiles = flags.report && !flags.reportOnly;
+  const writesAllFiles = flags.report && !flags.reportOnly && !flags.page;
   const isLarge = writesAllFiles && bytes > limits.bytes;
   if (seconds <= limits.seconds && !isLarge) return undefined;
   const output = writesAllFiles ? ` and write about ${bytesText(roundRoughly(bytes))}` : "";

@@ -1,6 +1,7 @@
 import { statSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
+import { renderReport } from "../../../reports/page.ts";
 import type { RunOutput } from "../../../scenarios/engine/run.ts";
 import { readVersionFields } from "../../process/version.ts";
 import { createReportOnlyArtifacts, createRunArtifacts } from "../../run-store/artifacts.ts";
@@ -10,6 +11,7 @@ import { recordOwnCode } from "../../run-store/own-code.ts";
 import { formatRunFile } from "../../run-store/run-file.ts";
 import { chooseRunFolder, commitRunFolder, listRunFileNames } from "../../run-store/run-folder.ts";
 import { createRunFile } from "../../run-store/run-record.ts";
+import { writePage } from "../../run-store/single-page.ts";
 import { linkLatest } from "../../run-store/store.ts";
 import { collectInputs, listInputPaths, listNeededFiles } from "../../run-store/stored-inputs.ts";
 import type { Io } from "../../terminal/io.ts";
@@ -33,8 +35,28 @@ export function stageRun(
   request: RunRequest,
   output: RunOutput,
 ): number {
-  const { scenario, parameters, input, flags } = request;
+  const { flags } = request;
   const { traces, recording } = output;
+  const { run, page } = describeRun(io, request, output);
+  const artifacts = flags.reportOnly
+    ? createReportOnlyArtifacts(recording, run, page)
+    : createRunArtifacts(recording, traces, run, flags.traceAll === true, page);
+  stageFiles(io, staged, artifacts);
+  return artifacts.reduce((sum, { name }) => sum + statSync(join(staged.tempFolder, name)).size, 0);
+}
+
+/** Writes the report alone. Like any report, it contains the run. */
+export function storeReport(io: Io, path: string, request: RunRequest, output: RunOutput): void {
+  const { page } = describeRun(io, request, output);
+  const inputs = { ...page.inputs, pageName: basename(path) };
+  writePage(io, path, renderReport({ ...page, inputs }));
+  recordOwnCode(io, request.parameters.scenario, path);
+}
+
+/** Returns the run file, and the recording as the report shows it. */
+function describeRun(io: Io, request: RunRequest, output: RunOutput) {
+  const { scenario, parameters, input, flags } = request;
+  const { recording } = output;
   const { cases } = recording.result;
   const inputs = collectInputs(io.directory, scenario, { ...parameters, cases }, input?.log);
   const run = createRunFile(output, { ...readVersionFields(), ...parameters, inputs });
@@ -53,11 +75,7 @@ export function stageRun(
     cases: recording.cases.map((each, index) => ({ ...each, result: shared.result.cases[index]! })),
     inputs: { ...shared.inputs, runFile, needed },
   };
-  const artifacts = flags.reportOnly
-    ? createReportOnlyArtifacts(recording, run, page)
-    : createRunArtifacts(recording, traces, run, flags.traceAll === true, page);
-  stageFiles(io, staged, artifacts);
-  return artifacts.reduce((sum, { name }) => sum + statSync(join(staged.tempFolder, name)).size, 0);
+  return { run, page };
 }
 
 /**

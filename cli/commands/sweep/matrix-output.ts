@@ -5,7 +5,6 @@ import { createMatrixScorecards } from "../../../properties/fault-matrix/matrix-
 import type { FaultMatrix, MatrixCell } from "../../../properties/fault-matrix/matrix-types.ts";
 import type { Study } from "../../../properties/results/study-result.ts";
 import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
-import type { OutputFile } from "../../run-store/output-folder.ts";
 import { formatParsedTable } from "../../tables/stored-table.ts";
 import { renderScorecardText } from "../../terminal/scorecard-text.ts";
 import { type Paint, renderParagraph } from "../../terminal/terminal.ts";
@@ -44,13 +43,15 @@ export const listCellNames = ({ matrix, manner }: SweepPlan): readonly string[] 
         ...listParsedTables(manner).map(({ name }) => name),
       ].map((name) => join("cells", name));
 
+/** Without a folder, the files are for the working directory. */
 export function createCellFiles(
   directory: string,
-  folder: string,
+  folder: string | undefined,
   { matrix, scenarios, seeds, manner }: SweepPlan,
-): readonly OutputFile[] {
+): readonly { readonly name: string; readonly contents: readonly string[] }[] {
   if (!matrix) return [];
-  const target = join(folder, "cells");
+  const subfolder = folder === undefined ? "" : "cells";
+  const target = join(folder ?? directory, subfolder);
   const parsed = listParsedTables(manner);
   // The path of a table file is relative to the scenario file.
   const locate = (path: string) =>
@@ -60,10 +61,10 @@ export function createCellFiles(
     key + JSON.stringify(locate(JSON.parse(path)));
   const cells = matrix.cells.map(({ file, text }) => {
     const moved = text.replace(/^(table: \{"file":)("(?:[^"\\]|\\.)*")/m, movePath);
-    return { name: join("cells", basename(file)), contents: [`${moved}seed: ${seeds.first}\n`] };
+    return { name: join(subfolder, basename(file)), contents: [`${moved}seed: ${seeds.first}\n`] };
   });
   const tables = parsed.map(({ name, table }) => ({
-    name: join("cells", name),
+    name: join(subfolder, name),
     contents: [formatParsedTable(table)],
   }));
   return [...cells, ...tables];

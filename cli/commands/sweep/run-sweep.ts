@@ -2,6 +2,7 @@ import { basename } from "node:path";
 import { countText } from "../../../sim/parts/text/number-text.ts";
 import { watchInterruption } from "../../process/interruption.ts";
 import { UsageError } from "../../process/usage-error.ts";
+import { choosePage, writePage } from "../../run-store/single-page.ts";
 import type { Io } from "../../terminal/io.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
@@ -28,6 +29,7 @@ import {
   renderTiming,
   type SweepFormatter,
 } from "./sweep-output.ts";
+import { renderSinglePage } from "./sweep-page.ts";
 import type { SweepRequest } from "./sweep-request.ts";
 import { collectStudy, renderSweepStudy, warnAboutMissingMetrics } from "./sweep-study.ts";
 import { openLocalWorkers, type SweepWorkers } from "./sweep-workers.ts";
@@ -64,7 +66,7 @@ export async function runSweep(
 
 async function openFolderIfWanted(io: Io, request: SweepRequest): Promise<SweepFolder | undefined> {
   const { flags, inputs } = request;
-  if (flags.report === false) return undefined;
+  if (flags.report === false || flags.page !== undefined) return undefined;
   return openSweepFolder(io, request).catch((error) => {
     // `run --seeds` also works in a read-only directory, and twice at the same time.
     if (!inputs?.isCampaign || flags.out || !(error instanceof UsageError)) throw error;
@@ -118,7 +120,9 @@ async function sweepInto(
   };
   const stored =
     folder && storeSweep(io, folder, results, study, summary, timing) ? folder : undefined;
-  const report = { plan, lines, summary, study, folder: stored };
+  const page = choosePage(io, flags);
+  if (page !== undefined) writePage(io, page, renderSinglePage(io.directory, results, study));
+  const report = { plan, lines, summary, study, folder: stored, page };
   if (printsDetails) {
     const findings = formatter.renderFindings(report) + renderTiming(io, report, timing);
     const used = (header + findings + formatter.renderEnding(report)).split("\n").length;

@@ -85,7 +85,7 @@ export async function openSweepFolder(
       join(path, each),
     );
     rejectFilesInTheWay(io, toOwner(path, plan), paths);
-    notePageInFolder(io, path, page);
+    notePageInFolder(io, path, page, inputs?.isCampaign);
   }
   withFolderWriteError(io, path, () => mkdirSync(path, { recursive: true }));
   clearLeftovers(path);

@@ -38,6 +38,8 @@ export interface SweepReport {
   readonly summary: Summary;
   readonly study: Study | undefined;
   readonly folder: SweepFolder | undefined;
+  /** The path of the page that `--report` wrote instead of a folder. */
+  readonly page?: string | undefined;
 }
 
 /** The parts of the output in which `sweep` and `run --seeds` differ. */
@@ -136,9 +138,10 @@ export function renderShrunkFailures(
 
 export function renderTiming(
   io: Io,
-  { folder, summary, study }: SweepReport,
+  { folder, page, summary, study }: SweepReport,
   { seconds, runs }: Timing,
 ): string {
+  if (page !== undefined) return `\npage  ${printable(displayPath(io, page))}\n`;
   if (folder === undefined) return "";
   const { path, journal } = folder;
   // The results leave out the runs of later seeds that were in progress when the search stopped.

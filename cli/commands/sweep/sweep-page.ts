@@ -1,6 +1,6 @@
 /** Renders a sweep's results and related files as an HTML page. */
 
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
 import type { Study } from "../../../properties/results/study-result.ts";
 import { renderMatrixPage } from "../../../reports/study/matrix-page.ts";
@@ -26,7 +26,7 @@ import {
   groupId,
   listRunFailures,
 } from "./failure-groups.ts";
-import { formatCellReplay } from "./matrix-output.ts";
+import { createCellFiles, formatCellReplay } from "./matrix-output.ts";
 import { listPlanVariants } from "./plan.ts";
 import { type SweepResults, sortInPlanOrder } from "./results-file.ts";
 import type { SeedLine } from "./seed-line.ts";
@@ -36,13 +36,24 @@ import { createReplayFormatter } from "./sweep-study.ts";
 export interface SweepPageContext {
   readonly study: Study | undefined;
   readonly directory: string;
-  /** The sweep's folder, as it is shown to the user. */
-  readonly place: string;
+  /** The sweep's folder, as it is shown to the user. Undefined if the page is written alone. */
+  readonly place: string | undefined;
   /** The shrunk scenarios (minimal reproductions of failures) in the folder, by file name. */
   readonly shrunk: ReadonlyMap<string, ScenarioFile>;
   /** The URLs of stored reports, relative to the folder, by run fingerprint. */
   readonly reports: ReadonlyMap<string, string>;
 }
+
+/** Renders a page that links to no other file. */
+export const renderSinglePage = (
+  directory: string,
+  results: SweepResults,
+  study: Study | undefined,
+): string =>
+  renderSweepResults(results, {
+    ...{ study, directory, place: undefined },
+    ...{ shrunk: new Map(), reports: new Map() },
+  });
 
 export function renderSweepResults(results: SweepResults, context: SweepPageContext): string {
   const { scenarios, manner, vary } = results.head;
@@ -50,19 +61,41 @@ export function renderSweepResults(results: SweepResults, context: SweepPageCont
     /\btable(?:\.file)?$/.test(name) ? values : [],
   );
   const inputs = scenarios.flatMap((name) => listInputPaths({ name }, manner));
+  // A reader saves the cells of a matrix into the working directory.
+  const files =
+    context.place === undefined
+      ? createCellFiles(context.directory, undefined, results.head)
+      : undefined;
   const shown = shortenPaths(
-    { ...context, results, shrunk: [...context.shrunk] },
+    { ...context, results, shrunk: [...context.shrunk], files },
     context.directory,
     [...inputs, ...tables, context.place],
   );
-  return renderPage(shown.results, { ...shown, shrunk: new Map(shown.shrunk) });
+  const embedded = shown.files?.map(({ name, contents }) => [name, contents.join("")] as const);
+  return renderPage(
+    shown.results,
+    { ...shown, shrunk: new Map(shown.shrunk) },
+    embedded && new Map(embedded),
+  );
 }
 
-function renderPage({ head, lines }: SweepResults, context: SweepPageContext): string {
+function renderPage(
+  { head, lines }: SweepResults,
+  context: SweepPageContext,
+  embedded: ReadonlyMap<string, string> | undefined,
+): string {
   const { groups, failureShare, ...summary } = summarizeSweep(head, lines);
   if (summary.matrix)
-    return renderMatrixPage(summary.matrix, head.scenarios.join(), (cell) =>
-      formatCellReplay(cell, head.manner, context.place),
+    return renderMatrixPage(
+      summary.matrix,
+      head.scenarios.join(),
+      (cell) =>
+        formatCellReplay(
+          embedded ? { ...cell, file: basename(cell.file) } : cell,
+          head.manner,
+          context.place,
+        ),
+      embedded,
     );
   const { verdict, runs, planned, broken, idle: unfailedControls, coverage, evidence } = summary;
   const groupIndexes = new Map(groups.map((each, index) => [groupId(each.scenario, each), index]));
@@ -71,6 +104,7 @@ function renderPage({ head, lines }: SweepResults, context: SweepPageContext): s
     command: formatSweepCommand(head),
     question: head.question,
     seeds: head.seeds,
+    ...(embedded && { isAlone: true }),
     verdict,
     emptyReason: decideSearch(lines).emptyReason,
     ...(head.interrupted && { isInterrupted: true }),
@@ -122,7 +156,7 @@ function runView(
   };
 }
 
-function failureView(group: FailureGroup, { place, shrunk }: SweepPageContext): FailureKind {
+function failureView(group: FailureGroup, { place = "", shrunk }: SweepPageContext): FailureKind {
   const { kind, scenario, case: inCase, property, label, runs, seeds, shortest: earliest } = group;
   const shrunkEntry = [...shrunk].find(
     ([, file]) =>

@@ -46,6 +46,8 @@ export interface SweepFlags extends SharedFlags, OutputFlags {
   readonly shrink: boolean;
   /** Set to false by `--no-report`. */
   readonly report?: boolean;
+  /** The value of `--report`. */
+  readonly page?: string | undefined;
   readonly metrics?: readonly string[] | undefined;
   readonly verbose?: true;
 }

@@ -175,7 +175,10 @@ for (const [words, message] of [
   ],
   [["--for", "5"], 'invalid --for "5": expected a simulated duration such as 5s or 500ms'],
   [["--time-budget", "x"], 'invalid --time-budget "x": expected a duration such as 90s or 10min'],
-  [["--seeds", "9"], 'invalid --seeds "9": expected a first and a last seed, such as 1..1000'],
+  [
+    ["--seeds", "0"],
+    'invalid --seeds "0": expected a number of seeds such as 20, or a range such as 1..1000',
+  ],
 ] as const) {
   test(`${words.join(" ")} is rejected before anything is written`, async (t) => {
     const { type, directory } = createTestCli(t);

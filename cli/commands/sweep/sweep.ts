@@ -21,7 +21,10 @@ export const sweepCommand: CommandFactory = (io, done) => {
     .argument("<scenarios...>", "names from `quorate list`, scenario or protocol files, or `all`")
     .usage("[options] <scenario>...")
     .optionsGroup("Options:")
-    .option("--seeds <a..b>", "run every seed from a to b; default 1..100, or a scenario file's")
+    .option(
+      "--seeds <a..b>",
+      "run seeds a to b (20 means 1..20); default 1..100, or a scenario file's",
+    )
     .option("--for <length>", "shorten the workload to this simulated time")
     .option("--main-only", "skip control runs, which are expected to fail")
     .addOption(systemOption())

@@ -20,7 +20,7 @@ export const testCommand: CommandFactory = (io, done) =>
   )
     .usage("[options] -- <command...>")
     .argument("[command...]", "the program and its arguments; it passes if it exits with code 0")
-    .option("--seeds <range>", "the first and last seed; default $QUORATE_SEED, else 1..50")
+    .option("--seeds <range>", "seeds a..b (20 means 1..20); default $QUORATE_SEED, else 1..50")
     .addOption(new Option("--seed <n>", "run only this seed").conflicts("seeds"))
     .option(
       "--table <file>",

@@ -120,9 +120,11 @@ test("clients can run in all Regions, but only for a global table", async (t) =>
 
 test("workload flags are rejected for a scenario without a single workload, with the reason", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
-  const { code, err } = await type("run", "hot-partition", "--rate", "5/s");
+  const { code, err } = await type("run", "hot-partition", "--rate", "1500");
   t.is(code, 254);
-  t.regex(err, /tenants with their own workloads.*use a scenario such as my-table/);
+  t.regex(err, /tenants with their own .*`quorate run hot-partition-throttling --rate 1500`/);
+  const other = await type("run", "on-demand-doubling", "--rate", "5/s");
+  t.regex(other.err, /`quorate run my-table --rate 5\/s`/);
 });
 
 test("flags configure a table without a file, and its indexes take its capacity mode", async (t) => {

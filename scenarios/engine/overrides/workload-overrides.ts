@@ -66,10 +66,15 @@ export interface RequestOverrides {
 }
 
 /**
+ * @param alternative what the error recommends if the scenario has no single workload
  * @throws RangeError with a user-facing message if the overrides cannot be applied to the
  * scenario's workload
  */
-export function applyWorkloadOverrides(scenario: Scenario, overrides: WorkloadOverrides): Scenario {
+export function applyWorkloadOverrides(
+  scenario: Scenario,
+  overrides: WorkloadOverrides,
+  alternative = "my-table",
+): Scenario {
   const { cases, workload, compared, ...rest } = prepareForOtherWorkload(scenario);
   if (overrides.clients === 0) throw new RangeError("expected at least 1 client, got 0");
   // As in a scenario file itself, a rate without a total length fills the file's duration.
@@ -85,7 +90,7 @@ export function applyWorkloadOverrides(scenario: Scenario, overrides: WorkloadOv
     const { tenants: regions, topology } = scenarioCase;
     if (!(regions ?? tenants).every(isRegion)) {
       throw new RangeError(
-        `${scenario.name} has tenants with their own workloads, which flags cannot change: use a scenario such as my-table`,
+        `${scenario.name} has tenants with their own workloads, which flags cannot change: use a scenario such as ${alternative}`,
       );
     }
     const caseWorkload = scenarioCase.workload ?? (regions?.length ? undefined : workload);

@@ -28,7 +28,7 @@ const toProgram = (source: string): string =>
   transformSync(source.replace('import test from "ava";', printFailures), { loader: "ts" }).code;
 
 const findExample = (text: string): string =>
-  read("docs/property-testing.md")
+  (read("docs/property-testing.md") + read("docs/library.md"))
     .split(/```\w*\n/)
     .find((block) => block.includes(text))!;
 
@@ -61,6 +61,8 @@ test("the guides teach no property that passes on a metric's value or an unknown
   const paths = [
     "README.md",
     "docs/property-testing.md",
+    "docs/quick-reference.md",
+    "docs/library.md",
     "docs/example/generated.test.js",
     "docs/example/library.js",
   ];
@@ -129,10 +131,10 @@ test("the README's property passes, and fails with a bound of 1 s", (t) => {
   for (const part of shown.split("\n…\n")) t.true(printed.includes(part), printed);
 });
 
-test("every example in the README's table of keys is valid", (t) => {
-  const rows = [...read("README.md").matchAll(/^\| `(\w+)` \| `(.*?)` \|/gm)];
-  t.is(rows.length, 5);
-  const table = { indexes: [{ partitionKey: "state" }] };
+test("every example in the quick reference's table of keys is valid", (t) => {
+  const rows = [...read("docs/quick-reference.md").matchAll(/^\| `(\w+)` \| `(.*?)` \|/gm)];
+  t.is(rows.length, 7);
+  const table = { indexes: [{ name: "by-state", partitionKey: "state" }] };
   for (const [, key = "", examples = ""] of rows)
     for (const value of examples.split("`, `").map((text) => parse(text))) {
       const keys = {

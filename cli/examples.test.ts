@@ -39,13 +39,7 @@ for (const words of [
   });
 }
 
-for (const page of [
-  "command-line",
-  "metrics",
-  "capacity",
-  "property-testing",
-  "writing-scenarios",
-]) {
+for (const page of ["command-line", "metrics", "capacity", "writing-scenarios"]) {
   test(`the examples in docs/${page}.md match the actual output`, (t) =>
     checkExamples(t, readPage(page)));
 }

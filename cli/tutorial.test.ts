@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
+import { parse } from "yaml";
 import { consumer } from "../scenarios/engine/testing/consumer.test-helper.ts";
 import { createTestCli } from "./commands.test-helper.ts";
 import { runExamples } from "./examples.test-helper.ts";
@@ -10,6 +11,7 @@ const scenarios = new URL("../scenarios/catalog/", import.meta.url);
 for (const [page, fileCount, reports] of [
   ["docs/tutorial.md", 2, ["first"]],
   ["README.md", 2, []],
+  ["docs/ci.md", 2, []],
 ] as const) {
   test(`the files and console examples of ${page} work in an empty project`, async (t) => {
     const text = readFileSync(new URL(`../${page}`, import.meta.url), "utf8");
@@ -26,3 +28,11 @@ for (const [page, fileCount, reports] of [
     for (const folder of reports) t.true(existsSync(join(directory, folder, "report.html")));
   });
 }
+
+test("the workflow of docs/ci.md runs the page's example, and uploads its report", (t) => {
+  const text = readFileSync(new URL("../docs/ci.md", import.meta.url), "utf8");
+  const { steps } = parse(/^# quorate\.yml\n(.*?)^```$/ms.exec(text)![1]!).jobs.simulate;
+  const [command, upload] = steps.slice(-2);
+  t.true(text.includes(`$ ${command.run}\n`));
+  t.true(command.run.endsWith(`--report ${upload.with.path}`));
+});

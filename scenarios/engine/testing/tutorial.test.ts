@@ -1,4 +1,4 @@
-/** The code in `docs/property-testing.md` and the manual's section on fuzzing must run unmodified. */
+/** The code in `docs/property-testing.md`, `docs/library.md` and the section on fuzzing must run as it is. */
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -8,6 +8,7 @@ import { readGuideSection } from "./protocol-guide.test-helper.ts";
 
 const page =
   readFileSync(new URL("../../../docs/property-testing.md", import.meta.url), "utf8") +
+  readFileSync(new URL("../../../docs/library.md", import.meta.url), "utf8") +
   readGuideSection("Fuzzing");
 const blocks = [...page.matchAll(/^```js\n([\s\S]*?)^```$/gm)].map(([, code = ""]) => code);
 
@@ -37,5 +38,5 @@ test("every arbitrary that the tutorial lists is exported", async (t) => {
 });
 
 test("the one-line property returns nothing, as the types of node:test, vitest and jest require", (t) => {
-  t.regex(blocks[2]!, /^test\("[^"]+", \(\) => void everySeedHolds\(.*\);$/m);
+  t.regex(blocks[1]!, /^test\("[^"]+", \(\) => void everySeedHolds\(.*\);$/m);
 });

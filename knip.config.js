@@ -6,6 +6,7 @@ export default {
     "aws/async-code/events-additions.ts",
     "cli/catalog/write-index.ts",
     "cli/commands/site/playground/worker.ts",
+    "cli/library-cache.ts",
     "cli/worker.ts",
     "cli/test/fixtures/*.ts",
     "scripts/real-servers/worker.ts",

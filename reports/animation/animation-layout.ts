@@ -62,7 +62,9 @@ export const layOutForPhone = (animation: Animation): AnimationLayout =>
 /** Lays out an animation of one step without intermediaries. The replicas of a zone are stacked. */
 export function layOutStill(animation: Animation, total: number): AnimationLayout {
   const sized = animation.roles.map((role) => measureRole(role, animation, !isReplica(role)));
-  const names = [...new Set(animation.roles.map(({ zone }) => zone))].sort();
+  const names = [...new Set(animation.roles.map(({ zone }) => zone))].sort((one, other) =>
+    one < other ? -1 : 1,
+  );
   const columns = names.map((zone) => sized.filter(({ role }) => role.zone === zone));
   const rowCount = findMax(
     columns.map((each) => each.filter(({ role }) => isReplica(role)).length),

@@ -32,7 +32,7 @@ export function shortenStack<Thrown>(error: Thrown, details: readonly string[] =
   // AVA prints an uncaught error's message before its stack, unless the error has a tag of its own.
   // Inside an assertion, it prints only that first copy.
   const runner = callers.find((it) => /node_modules[\\/]ava[\\/]/.test(it));
-  if (runner && !runner.includes("assert.js") && error.message.includes("\n"))
+  if (runner && !runner.includes("assert.js"))
     Reflect.defineProperty(error, Symbol.toStringTag, {
       value: name === "Error" ? "TestFailure" : name,
       configurable: true,

@@ -231,14 +231,16 @@ function listPartitionLoads(
   seconds: number,
 ): readonly PartitionLoad[] {
   const names = new Set([...limits.listInitialPartitions(name), ...partitions.keys()]);
-  return [...names].sort().map((partition) => {
-    const counter = partitions.get(partition);
-    let requested = 0;
-    for (let index = 0; counter && index < intervalCount; index += 1)
-      requested += counter.read(index, seconds).requested;
-    const limit = counter && limits.findPartitionLimit(partition, direction, intervalCount);
-    return { requested, ...(limit !== undefined && { limit }) };
-  });
+  return [...names]
+    .sort((one, other) => (one < other ? -1 : 1))
+    .map((partition) => {
+      const counter = partitions.get(partition);
+      let requested = 0;
+      for (let index = 0; counter && index < intervalCount; index += 1)
+        requested += counter.read(index, seconds).requested;
+      const limit = counter && limits.findPartitionLimit(partition, direction, intervalCount);
+      return { requested, ...(limit !== undefined && { limit }) };
+    });
 }
 
 function describeHotKey(

@@ -114,7 +114,7 @@ function describeFaults(faultsByCase: readonly (readonly FaultBand[])[]): string
     `${(fault.summary ?? fault.name).replace(/ \(\S+-\d+\)/g, "")}${isShared ? "" : ` ${describePeriod(fault)}`}`;
   const clauses = faultsByCase.map((faults) =>
     faults.length > 2
-      ? [`${faults.length} faults occurred`]
+      ? [`${countOf(faults.length, "fault")} occurred`]
       : faults.slice(0, 1).map(() => joinWithAnd(faults.map(describe))),
   );
   return `Fault${isShared ? ` ${periods[0]}` : "s"}: ${mergeCases(clauses)}`;

@@ -3,7 +3,7 @@
 import { earlierTopology, type LabEdit, type LabState, labLimits } from "./lab-protocol.ts";
 
 const stateKeys = ["scenario", "seed", "lease", "cuts", "faults", "set", "file"] as const;
-const knownKeys = [...stateKeys, "from", "time", "tab", "options", "v"];
+const knownKeys = [...stateKeys, "time", "tab", "options", "v"];
 const maxLength = labLimits.linkCharacters;
 export const linkLimitText = `at most ${maxLength / 1_000},000 characters`;
 
@@ -35,8 +35,7 @@ export function readLabLink(): LabLink | string {
   if (tab !== "lab" && tab !== "plan") return `unknown tab "${tab}": expected lab or plan`;
   if (time !== undefined && !/^\d{1,9}(\.\d+)?$/.test(time))
     return `invalid time "${time}": expected a number of seconds`;
-  const [source, another] = ["file", "scenario", "from"].filter((key) => query.has(key));
-  if (another !== undefined) return `it has both ${source} and ${another}`;
+  if (query.has("file") && query.has("scenario")) return "it has both file and scenario";
   if (query.has("cuts") && query.has("faults")) return "it has both cuts and faults";
   const orphan = ["lease", "cuts", "faults"].find((key) => query.has(key));
   if (orphan !== undefined && !query.has("scenario")) return `${orphan} needs a scenario`;

@@ -8,7 +8,7 @@ export interface LabState {
   /** The text of a scenario file. */
   readonly file?: string;
   readonly scenario?: string;
-  /** A catalog scenario whose copy becomes `file`. */
+  /** A catalog scenario with controls, whose copy becomes `file`. No link has it. */
   readonly from?: string;
   /** The values of the file's own controls, as a query string such as "shards=5&wcu=1000". */
   readonly set?: string | undefined;

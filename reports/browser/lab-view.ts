@@ -44,6 +44,7 @@ export function showControls({ state, controls, choices }: LabView): void {
   }
   const hasFile = state.file !== undefined;
   for (const element of selectAll("[data-for-file]")) element.hidden = !hasFile;
+  getById("lab-edit").hidden = !hasFile && choices === "";
   const download = getById("lab-download");
   download.hidden = !hasFile && (state.faults ?? state.cuts) === undefined;
   download.textContent = `Download ${hasFile ? "lab.yaml" : "faults.json"}`;

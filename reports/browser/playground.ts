@@ -138,7 +138,7 @@ function followLink(): void {
   // A link to a tab alone leaves the lab as it is.
   if (view !== undefined && Object.keys(link.state).length === 0)
     return void writeLabLink(view.state, timeSlider.value);
-  const hasScenario = (link.state.scenario ?? link.state.from) !== undefined;
+  const hasScenario = link.state.scenario !== undefined;
   if (!hasScenario) editor.value = link.state.file ?? starter.file;
   const state = { seed: starter.seed, ...link.state, ...(!hasScenario && { file: editor.value }) };
   seedInput.value = state.seed;
@@ -242,7 +242,11 @@ editor.addEventListener("input", () => {
 editor.addEventListener("keydown", ({ key, ctrlKey, metaKey }) => {
   if (key === "Enter" && (ctrlKey || metaKey)) runEditor();
 });
-onClick("edit", () => editor.focus());
+onClick("edit", async () => {
+  const { scenario: from, set } = view?.state ?? {};
+  if (from !== undefined) await run({ state: { seed: seedInput.value, from, set }, edits: [] });
+  editor.focus();
+});
 onClick("run", runEditor);
 onClick("discard", () => {
   editor.readOnly = false;

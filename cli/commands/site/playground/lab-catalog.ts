@@ -22,17 +22,8 @@ interface CatalogModule {
   readonly text?: string;
 }
 
-function findName(catalog: Catalog, given: string): string {
-  const name = resolveScenarioAlias(given);
-  if (Object.hasOwn(catalog, name)) return name;
-  throw new InputError(`unknown scenario "${name}"${didYouMean(name, Object.keys(catalog))}`);
-}
-
-export async function copyCatalogFile(catalog: Catalog, name: string): Promise<string> {
-  const { text } = await catalog[findName(catalog, name)]!();
-  if (text) return copyScenarioFile(text);
-  throw new InputError(`from needs a scenario with controls: use scenario=${name}`);
-}
+export const copyCatalogFile = async (catalog: Catalog, name: string): Promise<string> =>
+  copyScenarioFile((await catalog[name]!()).text!);
 
 export interface CatalogChoice {
   readonly scenario: Scenario;
@@ -47,7 +38,9 @@ export async function loadCatalogScenario(
   edits: readonly LabEdit[],
   values: Readonly<Record<string, string>>,
 ): Promise<CatalogChoice> {
-  const name = findName(catalog, labState.scenario!);
+  const name = resolveScenarioAlias(labState.scenario!);
+  if (!Object.hasOwn(catalog, name))
+    throw new InputError(`unknown scenario "${name}"${didYouMean(name, Object.keys(catalog))}`);
   const listed = (await catalog[name]!()).default;
   rejectUnknownControls(listed, values);
   const scenario = await editScenario(listed, values);

@@ -17,12 +17,19 @@ test.serial(
       const before = await getFingerprint();
       await page.getByRole("link", { name, exact: true }).click();
       await waitForChange(before);
-      t.regex(await page.inputValue("#lab-text"), /^controls:/m);
       const original = await getFingerprint();
       await page.press("#lab-choices fieldset:first-child :checked", "ArrowRight");
       await waitForChange(original);
       t.is(await page.locator("#lab-choices :focus:checked:not([data-default])").count(), 1);
-      t.is(await replayDownload(t, page), await getFingerprint(), name);
+      const changed = await getFingerprint();
+      await page.click("#lab-edit");
+      await page.locator("#lab-text:focus").waitFor({ timeout: 300_000 });
+      t.regex(await page.inputValue("#lab-text"), /^controls:/m);
+      t.deepEqual(
+        [await getFingerprint(), await replayDownload(t, page)],
+        [changed, changed],
+        name,
+      );
     }
     const last = await getFingerprint();
     await page.reload();

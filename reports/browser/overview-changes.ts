@@ -20,18 +20,19 @@ const listFigures = (root: ParentNode) =>
 const listLines = (root: ParentNode) =>
   selectAll(".setup, .lesson p", root).map((line) => line.querySelector("b") ?? line);
 
-/** Marks the words between the sentences' common start and their common end. */
+/** If the sentences differ in length, marks everything between their common start and end. */
 function markWords(before: string, after: string): (string | Node)[] {
-  const [old, words] = [before.split(/(?<= )/), after.split(/(?<= )/)];
+  const [old, words] = [before.split(" "), after.split(" ")];
+  const shift = old.length - words.length;
   const start = words.findIndex((word, at) => word !== old[at]);
-  if (start === -1) return [after];
-  const end = words.findLastIndex((word, at) => word !== old[at + old.length - words.length]) + 1;
-  const changed = words
-    .slice(start, Math.max(start + 1, end))
-    .join("")
-    .trimEnd();
-  const prefix = words.slice(0, start).join("");
-  return [prefix, create("mark", changed), after.slice(prefix.length + changed.length)];
+  const end = words.findLastIndex((word, at) => word !== old[at + shift]);
+  const isChanged = (at: number) =>
+    at < words.length && (shift === 0 ? words[at] !== old[at] : start <= at && at <= end);
+  return words.flatMap((word, at) => {
+    const space = at < words.length - 1 ? " " : "";
+    if (!isChanged(at)) return word + space;
+    return isChanged(at + 1) ? create("mark", word + space) : [create("mark", word), space];
+  });
 }
 
 export function markChanges(shown: ParentNode, next: ParentNode): void {

@@ -127,7 +127,7 @@ test("the five topics rerun by mouse and keyboard, from one file [needs chromium
     (await section.locator(".scorecard").textContent())!,
     /key in 1\sshard(?!s).*before: None/s,
   );
-  t.regex((await section.locator("mark").first().textContent())!, /^1\sshard/);
+  t.regex((await section.locator("mark").allTextContents()).join(""), /^1\sshard/);
   t.regex((await section.getByRole("status").textContent())!, /partition/);
   t.is(await section.locator("a[href*='report.html']").count(), 0);
   t.true(await page.getByText("Before your changes").isVisible());

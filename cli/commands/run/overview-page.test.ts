@@ -43,7 +43,7 @@ answer:
   const [header, first, second] = read().split('<section class="scenario"');
   t.notRegex(header!, /Verdict:/);
   t.regex(first!, /class="lesson"><p><b>A crash left writes unavailable/);
-  t.deepEqual(listMatches(first!, /<figcaption><b>(.*?)</g), ["crash", "calm"]);
+  t.deepEqual(listMatches(first!, /<figure><figcaption><b>(.*?)</g), ["crash", "calm"]);
   const columns = listMatches(first!, /scope="col">(.*?)</g);
   t.true(columns.includes("Write outage"));
   t.false(columns.includes("Consistency") || columns.includes("Lost writes"));
@@ -136,9 +136,11 @@ test("the five topics have charts, and open in the playground [needs chromium]",
   }
 
   const cap = sections[coreScenarios.indexOf("cp-vs-ap")]!;
-  t.is(await cap.locator("figure").count(), 3);
+  t.is(await cap.locator(".charts figure").count(), 3);
   const hasStaleReads = async (label: string) =>
-    (await cap.locator("figure", { hasText: label }).first().innerHTML()).includes("--stale");
+    (await cap.locator(".charts figure", { hasText: label }).first().innerHTML()).includes(
+      "--stale",
+    );
   t.deepEqual([await hasStaleReads("(CP)"), await hasStaleReads("(AP)")], [false, true]);
   const charts = await cap.locator(".chart").all();
   const axes = await Promise.all(

@@ -71,6 +71,7 @@ test("any other change gives a generated summary, and labels still follow it", a
   for (const [flags, label] of [
     ["--set lease=3s", "20/s with W=2 and a lease of 3 s"],
     ["--set writeQuorum=3", "20/s with W=3 and a lease of 2 s"],
+    ["--rate 80", "busy with W=2 and a lease of 2 s"],
     ["--rate 70/s", "70/s with W=2 and a lease of 2 s"],
   ]) {
     const { code, sentence, subject, labels } = await run(`own.yaml ${flags}`);
@@ -138,7 +139,9 @@ systems: [dynamodb]
 workload: { rate: 5/s, shards: 4 }
 duration: 1s
 controls: { shards: { set: workload.shards, values: [1, 4] } }`;
-  const { cases, controls } = await setUp(t, text).run("own.yaml --system mongodb --set shards=2 --set membersPerShard=1");
+  const { cases, controls } = await setUp(t, text).run(
+    "own.yaml --system mongodb --set shards=2 --set membersPerShard=1",
+  );
   t.is(cases[0]!.settings.find(({ name }) => name === "shards")?.value, "2");
   t.is(controls, undefined);
 });
@@ -153,6 +156,7 @@ test("a topic accepts its controls in --set and --vary, and list shows them", as
       `run hot-partition-throttling --vary ${name}=1,5 --seed 1 --no-report`,
     );
     t.regex(study.out, /key in 1 shard, .*\n.*key in 5 shards, /);
+    t.regex(study.out, /none at 5 \(key in …\)/);
   }
   t.regex((await type("list hot-partition-throttling")).out, /--set shards=50 \(or 1, 2 or 5\)/);
   t.is((await run("hot-partition-throttling --set partitionWriteLimit=5000")).code, 0);

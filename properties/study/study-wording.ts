@@ -18,8 +18,25 @@ import { overloadName } from "./findings.ts";
 export const formatSeedRange = ({ first, last }: { first: number; last: number }): string =>
   first === last ? `seed ${first}` : `seeds ${first} to ${last}`;
 
+/** A label can contain a varied value. For all values of its case, it reads "GSI with … WCU". */
+export function getSharedLabel(point: StudyPoint, points: readonly StudyPoint[]): string {
+  const split = (each: StudyPoint) => (each.label ?? each.case).split(" ");
+  const others = points
+    .filter((each) => each.scenario === point.scenario && each.case === point.case)
+    .filter(({ mergedCases }) => !mergedCases && !point.mergedCases)
+    .map(split);
+  return split(point)
+    .map((word, index) => (others.every((each) => each[index] === word) ? word : "…"))
+    .join(" ")
+    .replaceAll(/…( …)+/g, "…");
+}
+
 /** Names the scenario and case of a point, unless its values identify it among the points. */
-export const formatCaseName = (point: StudyPoint, points: readonly StudyPoint[]): string =>
+export const formatCaseName = (
+  point: StudyPoint,
+  points: readonly StudyPoint[],
+  label = getSharedLabel(point, points),
+): string =>
   [
     points.some(({ scenario }) => scenario !== point.scenario) && point.scenario,
     points.some(
@@ -27,14 +44,16 @@ export const formatCaseName = (point: StudyPoint, points: readonly StudyPoint[])
         scenario === point.scenario &&
         name !== point.case &&
         Object.keys(values).every((key) => values[key] === point.values[key]),
-    ) &&
-      (point.label ?? point.case),
+    ) && label,
   ]
     .filter(Boolean)
     .join(", ");
 
 export const formatPointName = (point: StudyPoint, points: readonly StudyPoint[]): string =>
-  [formatCaseName(point, points), ...Object.entries(point.values).map((each) => each.join("="))]
+  [
+    formatCaseName(point, points, point.label ?? point.case),
+    ...Object.entries(point.values).map((each) => each.join("=")),
+  ]
     .filter(Boolean)
     .join(", ");
 

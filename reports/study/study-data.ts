@@ -12,6 +12,7 @@ import type {
 import {
   formatCaseName,
   formatStatistic,
+  getSharedLabel,
   omitRepeatedMetrics,
 } from "../../properties/study/study-wording.ts";
 import { countOf, countText } from "../../sim/parts/text/number-text.ts";
@@ -70,7 +71,7 @@ export function selectStudyData(study: Study, formatReplay: FormatReplay) {
     [
       hasScenarios && point.scenario,
       ((hasCases && formatCaseName(point, points) !== "") || vary.length === 0) &&
-        (point.label ?? point.case),
+        (omittedValues === 0 ? (point.label ?? point.case) : getSharedLabel(point, points)),
       ...vary.slice(omittedValues).map(([name]) => `${name}=${point.values[name]}`),
       point.isControl && "control run",
       point.baseline ? "no faults" : hasBaseline && "with faults",

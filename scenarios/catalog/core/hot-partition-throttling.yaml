@@ -17,7 +17,7 @@ cases:
 
 controls:
   shards: { label: Shards of the key, set: cases.1.workload.shards, values: [1, 2, 5, 50] }
-  rate: { label: Writes of 50 WCU each, set: workload.rate, values: [10/s, 40/s, 160/s] }
+  rate: { label: Rate of writes, set: workload.rate, values: [10/s, 40/s, 160/s] }
   wcu: { label: WCU of the table, set: table.wcu, values: [1000, 10000, 40000] }
 
 answer:

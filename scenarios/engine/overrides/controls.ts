@@ -36,7 +36,7 @@ export interface ConfiguredCase {
 }
 
 const normalize = (text: string): unknown =>
-  Number(text) ||
+  Number(text.replace(/\/s$/, "")) ||
   parseDuration(text) ||
   text
     .toLowerCase()

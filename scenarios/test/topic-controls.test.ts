@@ -58,8 +58,10 @@ const topics: readonly (readonly [Scenario, Claims])[] = [
   ],
   [
     gsiLag,
-    ({ indexWcu }, [healthy, , provisioned]) => ({
+    ({ indexWcu, updates }, [healthy, , provisioned]) => ({
       "a full queue throttles": read(provisioned, "writesServed") < 1 === Number(indexWcu) < 27,
+      "synchronous updates keep queries fresh":
+        updates === "asynchronous" || read(provisioned, "staleQueries") === 0,
       "a healthy GSI is close": read(healthy, "indexLagP50") < 20,
     }),
   ],

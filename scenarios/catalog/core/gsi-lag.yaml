@@ -37,10 +37,10 @@ controls:
 
 answer:
   outcome: >-
-    GSI lag was {indexLagP50 of healthy GSI} (median, from an assumed delay), and up to {indexLagMax of GSI leader crash} after the GSI's leader crashed.
+    GSI lag was {indexLagP50 of healthy GSI} (median; the asynchronous delay is assumed), and up to {indexLagMax of GSI leader crash} after the GSI's leader crashed.
     A GSI with {indexWcu} WCU throttled {throttledShare of underprovisioned GSI} of the table's requests
   result: >-
-    By {indexLagP50 of healthy GSI} when healthy (the median, from an assumed delay), and by up to {indexLagMax of GSI leader crash}
+    By {indexLagP50 of healthy GSI} when healthy (the median; the asynchronous delay is assumed), and by up to {indexLagMax of GSI leader crash}
     after its leader crashed.
   cause:
     - case: underprovisioned GSI
@@ -49,7 +49,8 @@ answer:
         With {indexWcu} WCU, the GSI fell up to {indexLagMax} behind, and the table served {writesServed} of its writes.
     - case: healthy GSI
       text: >-
-        With {updates} updates, a write took {writeLatencyP50} (median). DynamoDB offers only asynchronous ones.
+        Synchronous updates, which DynamoDB does not offer, make each write wait for the GSI. Queries are then fresh,
+        but writes time out while the GSI is behind. With {updates} updates, a write took {writeLatencyP50} (median).
 headline: [GSI leader crash, underprovisioned GSI]
 picture: lag
 metrics: [indexLagP50, indexLagMax, staleQueries, throttling]

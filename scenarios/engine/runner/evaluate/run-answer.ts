@@ -163,7 +163,7 @@ function describeDroppedExpectations(scenario: Scenario): string {
     ...(skippedControlRuns > 0 ? [countOf(skippedControlRuns, "control run")] : []),
   ];
   if (isDemonstration && generate === undefined && skipped.length > 0)
-    return ` Skipped as valid only for the default setup: ${skipped.join(" and ")}.`;
+    return ` The run skipped ${skipped.join(" and ")} of the default setup.`;
   if (generate !== undefined || names.length === 0) return "";
   return ` Left out of this modified run: ${[...new Set(names)].join("; ")}.`;
 }

@@ -55,7 +55,7 @@ test("a hint says when the file already has the key", async (t) => {
 
 test("a hint names the scenario's own path, also inside its cases", async (t) => {
   for (const [name, path, value, hint] of [
-    ["hot-partition-throttling", "shards", "2", "workload.shards"],
+    ["hot-partition-throttling", "itemBytes", "2KB", "workload.itemBytes"],
     ["leader-election", "faults.0.for", "2s", "cases.0.faults.0.for"],
     ["leader-election", "fault.0.for", "2s", "cases.0.faults.0.for"],
   ] as const) {

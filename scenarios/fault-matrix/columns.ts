@@ -5,7 +5,7 @@ import type { Variant } from "../../properties/results/study-result.ts";
 import { canonicalText } from "../../sim/kernel/trace/canonical-text.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { hasName } from "../../sim/parts/settings/setting.ts";
-import { expandControls } from "../engine/overrides/controls.ts";
+import { expandControls, fillLabel, findValue } from "../engine/overrides/controls.ts";
 import { labelGroups } from "../engine/overrides/merge-cases.ts";
 import { isBrokenOnPurpose } from "../engine/overrides/under-random-faults.ts";
 import { isPath, type ScenarioOrigin, selectPaths } from "../engine/overrides/variants.ts";
@@ -13,7 +13,7 @@ import { needsStrongReads } from "../engine/runner/prepare/read-preference.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
 import { isObject, type JsonObject } from "../inputs/parsing.ts";
 import { splitCases } from "../scenario-file/cases.ts";
-import { readControlTargets } from "../scenario-file/controls.ts";
+import { listCaseSettings, readControlTargets } from "../scenario-file/controls.ts";
 import { parseScenarioDocument } from "../scenario-file/document.ts";
 import { applyEdits } from "../scenario-file/edits.ts";
 import { parseScenarioFile } from "../scenario-file/scenario-file.ts";
@@ -59,6 +59,13 @@ export async function listColumns(content: FileContent, named: Variant["values"]
     })),
   );
   const given = Object.entries(changes).filter(([name]) => !isPath(name));
+  const configured = cases.map((each) => ({
+    name: each.name,
+    settings: listCaseSettings(each).map((setting) => {
+      const [, value] = given.find(([name]) => hasName(setting, name)) ?? [];
+      return value === undefined ? setting : { ...setting, value, standardValue: value };
+    }),
+  }));
   const columns = cases.flatMap((each, index): MatrixColumn[] => {
     if (isDemonstration && isBrokenOnPurpose(each)) return [];
     const { data, own, fileCase } =
@@ -104,7 +111,12 @@ export async function listColumns(content: FileContent, named: Variant["values"]
       "expect.violated": violated,
       "expect.events": events,
     };
-    const name = each.column?.name ?? each.name ?? own.system;
+    // A name, which results refer to, may describe a value that has changed.
+    const label =
+      Object.keys(changes).length > 0 &&
+      each.label &&
+      fillLabel(each.label, (it) => findValue(it, file!.controls, configured, configured[index]));
+    const name = label || (each.column?.name ?? each.name ?? own.system);
     return [
       {
         name,

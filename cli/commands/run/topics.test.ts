@@ -6,6 +6,7 @@ import { getMetrics } from "../../../properties/results/metric-aliases.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
 import type { StudyPoint } from "../../../properties/results/study-result.ts";
 import { portScenario } from "../../../scenarios/comparison/port-scenario.ts";
+import { listColumns } from "../../../scenarios/fault-matrix/columns.ts";
 import { planMatrix } from "../../../scenarios/fault-matrix/matrix-plan.ts";
 import { parseScenario } from "../../../scenarios/scenario-file/scenario-file.ts";
 import { readCatalogText } from "../../catalog/catalog.ts";
@@ -97,10 +98,11 @@ test.serial("a chosen metric that did not occur is 0, unless the table lacks it"
 
 for (const [line, labels, outcome] of [
   [
-    "leader-election --set leaderLease=3s",
+    "leader-election --set leaderLease=4s",
     ["leader crash", "follower crash", "follower cut off"],
     /^a leader's crash left/,
   ],
+  ["leader-election --set leaderLease=3s", ["leader crash", "follower crash", "follower cut off"]],
   ["leader-election --faults none", ["dynamodb"]],
   ["leader-election --set faults=[]", ["dynamodb"]],
   ["quorum-writes --faults none", ["W=2", "W=3", "W=1"]],
@@ -108,7 +110,7 @@ for (const [line, labels, outcome] of [
   ["quorum-writes --set settings.writeQuorum=2", ["one down", "two down", "failover"]],
   ["cp-vs-ap --set workload.rate=2/s", ["DynamoDB", "Dynamo R1W1", "Cassandra ONE"]],
   ["gsi-lag --faults none", ["setup of healthy GSI", "underprovisioned GSI"]],
-  ["gsi-lag --set gsiDelayP99=90ms", ["healthy GSI", "GSI leader crash", "underprovisioned GSI"]],
+  ["gsi-lag --set gsiDelayP99=90ms", ["healthy GSI", "GSI leader crash", "GSI with 10 WCU"]],
   ["hot-partition-throttling --shards 4", ["dynamodb"]],
   ["hot-partition-throttling --set workload.shards=4", ["dynamodb"]],
 ] as const) {
@@ -133,6 +135,16 @@ test.serial("cases that differ only in their faults share a baseline", async (t)
     points.map(({ withoutFaults }: StudyPoint) => withoutFaults),
     [1, undefined, 1, 4, undefined],
   );
+});
+
+test.serial("a fault matrix labels its columns with the values of controls", async (t) => {
+  const name = "hot-partition-throttling";
+  const content = { name, text: await readTopic(name), tables: [] };
+  const { columns } = await listColumns(content, { shards: "5" });
+  t.like(columns, [
+    { name: "one hot key" },
+    { name: "key in 5 shards", description: { workload: { shards: 5 } } },
+  ]);
 });
 
 for (const [name, columns] of [

@@ -34,7 +34,8 @@ workload: {rate: 10/s}
 duration: 1s`);
   const full = renderShortResult(result, layout);
   t.regex(full, /\); by-c:\s+max\s+[\d.]+\sms\n/);
-  const height = countLines(full) - 1;
+  // The system's row goes first.
+  const height = countLines(full) - 2;
   const brief = renderShortResult(result, { ...layout, height });
   t.true(countLines(brief) <= height);
   t.regex(brief, /by-b: p50 .*;\s+by-a:\s+max .*;\s+by-d:\s+max .*;\s+by-c:\s+max /s);

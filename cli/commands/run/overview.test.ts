@@ -146,7 +146,7 @@ test("an overview names an override, and a study says that a setting changed not
   const { run } = withFiles(t, { "a.yaml": healthy, "b.yaml": healthy });
   t.regex(
     (await run("run a.yaml b.yaml --set W=3 --no-report")).text,
-    /a\.yaml: [^?]*\? Changed settings: \w+=3\. Your options apply to every case/,
+    /a\.yaml: [^?]*\? Setup: [^?]* Changed settings: \w+=3\. Your options apply to every case/,
   );
   const { text } = await run("run leader-crash --vary electionTimeout=1s,3s --seed 1 --no-report");
   t.regex(text, /outcome: ▲ [^;]* did not change with electionTimeout/);

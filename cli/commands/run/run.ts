@@ -187,10 +187,10 @@ const examples = formatExamples(
     output: ["…", "verdict: holds — no check failed on any of 3 seeds."],
   },
   {
-    command: "npx quorate run leader-election --seed 7 --set leaderLease=4s --quiet",
+    command: "npx quorate run leader-election --seed 7 --set lease=4s --quiet",
     output: [
       "outcome: ▲ A leader's crash left writes unavailable for 3.92 s…",
-      "verdict: holds — With leaderLease=4s: No check failed.",
+      "verdict: holds — With lease=4s: No check failed. …",
     ],
   },
   {

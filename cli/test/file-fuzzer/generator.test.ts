@@ -37,7 +37,7 @@ test("the files cover every system, key, request type, fault and action", (t) =>
   t.deepEqual(
     expected.filter((path) => !drawn.has(path)),
     // Oracles add all but the table file.
-    `randomFaults requireFaultEffects failureRates tenants phases expect cases vary answer headline metrics labels demonstration
+    `randomFaults requireFaultEffects failureRates tenants phases expect cases vary controls answer headline metrics labels demonstration
     table.file workload.workers workload.thinkTime workload.transactions workload.isolation`.split(
       /\s+/,
     ),

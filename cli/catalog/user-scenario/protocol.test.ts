@@ -55,7 +55,10 @@ test("a protocol that responds too early is reported", async (t) => {
 
 for (const [words, sentence] of [
   ["new protocl x.mjs", 'unknown template "protocl": did you mean protocol?'],
-  ["new protocol x", 'unsupported file name "x": expected a name that ends in .mjs, .ts or .mts'],
+  [
+    "new protocol x",
+    'unsupported file name "x": expected a name that ends in .mjs, .ts or .mts, as in `quorate new protocol x.mjs`',
+  ],
   ["new protocol none/x.mjs", "cannot write none/x.mjs: no such file or directory"],
 ] as const) {
   test(`quorate ${words} is rejected with a one-sentence error`, async (t) => {

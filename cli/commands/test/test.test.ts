@@ -80,7 +80,7 @@ for (const [words, message] of [
   ["-- no-such-program", /cannot run "no-such-program": command not found/],
   ["-- STAGE=test true", /to set a variable, use env STAGE=test COMMAND/],
   ["--faults strikt -- true", /expected random, strict or none.*strict/],
-  ["--seeds 5 -- true", /invalid --seeds/],
+  ["--seeds five -- true", /invalid --seeds/],
   ["--timeout 5 -- true", /invalid --timeout/],
   ["--sleep 2s -- true", /invalid --sleep/],
   ["--seed 1 --seeds 1..2 -- true", /cannot be used with/],

@@ -91,6 +91,7 @@ export type {
   Topic as OutcomeTopic,
 } from "../../properties/results/outcome-result.ts";
 export type { IndexTimeline } from "../../properties/results/recorded-timelines.ts";
+export type { RunControl } from "../../properties/results/run-control.ts";
 export type {
   CaseRecording,
   FaultBand,
@@ -108,13 +109,17 @@ export type {
 } from "../../properties/results/run-result.ts";
 export type {
   CaseSample,
+  CellSpread,
+  CellText,
   FindingCount,
+  SampleCell,
   SampleFinding,
   SampleMeasure,
   SeedEvidence,
   Statistic,
 } from "../../properties/results/study-result.ts";
 export type {
+  BurstFacts,
   LagFacts,
   LimitKind,
   NoSplitReason,

@@ -16,6 +16,7 @@ export type {
   StreamView,
 } from "../../scenarios/engine/described-table.ts";
 export type { CustomTarget } from "../../scenarios/engine/fuzz/custom-target.ts";
+export type { Control, ControlTarget } from "../../scenarios/engine/overrides/controls.ts";
 export type { ScenarioOrigin } from "../../scenarios/engine/overrides/variants.ts";
 export type { Progress } from "../../scenarios/engine/run.ts";
 export type {

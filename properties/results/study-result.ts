@@ -23,7 +23,7 @@ export type SampleMeasure = Measure & {
 };
 
 /** The words of a scorecard's cell. `brief` is a shorter text for the terminal. */
-interface CellText {
+export interface CellText {
   readonly text: string;
   readonly brief?: string;
   readonly tone?: OutcomeTone;

@@ -191,3 +191,16 @@ duration: 5s`,
   for (const { text } of film!.steps.flatMap(({ events }) => events!))
     t.notRegex(text, /(\S+ sends [^.]+\.).*\1/);
 });
+
+test("a request that a server times out is drawn from its client", async (t) => {
+  const file = `systems: [dynamodb]
+workload: { rate: 10/s, writes: 50%, keys: 10, reads: strong }
+faults: [{ at: 2s, partition: [a, [b, c]], for: 4s }]
+duration: 7s`;
+  const { films } = await record(file, 7);
+  const { steps } = Object.values(films!).find(({ about }) => about === "refusal")!;
+  const { client, messages, text } = steps.find(({ isKey }) => isKey)!;
+  t.regex(text, /the request fails after \d+\sms/);
+  t.like(messages[0], { from: client, kind: "put" });
+  t.like(messages.at(-1), { to: client, kind: "failed" });
+});

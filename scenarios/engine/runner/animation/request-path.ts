@@ -41,10 +41,14 @@ export function traceRequestPath(operation: Operation, run: TracedRun): RequestP
     completed + trailingTime,
   );
   const kinds = new Set(causes.map(({ label }) => label));
+  // The causes of a response stop at a timer, such as a server's timeout, and then lack the request.
+  const hasRequest = causes.some(({ peer }) => peer === process);
+  const drawnGroups = hasRequest ? ["replication"] : ["replication", "request"];
   const branches = toMessages(paths[0]!.steps, run)
     .filter(({ event }) => !causes.some((each) => each.event === event))
     .filter(
-      ({ label }) => kinds.has(label) || groups[run.trace.labels.indexOf(label)] === "replication",
+      ({ label }) =>
+        kinds.has(label) || drawnGroups.includes(groups[run.trace.labels.indexOf(label)]!),
     );
   const messages = [...causes, ...branches]
     .slice(0, maxMessages)

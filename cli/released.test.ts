@@ -153,7 +153,8 @@ const commonFiles = ["run", "report.html.gz", "shrunk.json"];
 for (const [version, names] of Object.entries({
   "0.4.0": [...commonFiles, "template.json"],
   "0.5.0": [...commonFiles, "fuzz.json", "gsi-backlog.json", "quiet-router.json"],
-  "0.6.0": [...commonFiles, "fuzz.json"],
+  // 0.6.0 skipped a demonstration's control runs for another workload, but not for another setting.
+  "0.6.0": [...commonFiles, "fuzz.json", "other-workload.json", "other-setting.json"],
 }))
   for (const name of names) {
     test(`a file of ${version} replays identically in any directory: ${name} [check]`, async (t) => {

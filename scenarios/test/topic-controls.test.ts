@@ -58,10 +58,14 @@ const topics: readonly (readonly [Scenario, Claims])[] = [
   ],
   [
     gsiLag,
-    ({ indexWcu, updates }, [healthy, , provisioned]) => ({
+    ({ indexWcu, updates }, [healthy, crashed, provisioned]) => ({
       "a full queue throttles": read(provisioned, "writesServed") < 1 === Number(indexWcu) < 27,
       "synchronous updates keep queries fresh":
-        updates === "asynchronous" || read(provisioned, "staleQueries") === 0,
+        updates === "asynchronous" ||
+        [healthy, crashed, provisioned].every((each) => read(each, "staleQueries") === 0),
+      "synchronous updates lag too": read(crashed, "indexLagMax") > 1_000,
+      "only synchronous updates delay writes":
+        read(crashed, "writesServed") < 1 === (updates === "synchronous"),
       "a healthy GSI is close": read(healthy, "indexLagP50") < 20,
     }),
   ],

@@ -47,13 +47,14 @@ answer:
       text: >-
         Updates wait in a queue, and a full queue throttles the table's writes.
         With {indexWcu} WCU, the GSI fell up to {indexLagMax} behind, and the table served {writesServed} of its writes.
-    - case: healthy GSI
+    - case: GSI leader crash
       text: >-
-        Synchronous updates, which DynamoDB does not offer, make each write wait for the GSI. Queries are then fresh,
-        but writes time out while the GSI is behind. With {updates} updates, a write took {writeLatencyP50} (median).
+        A synchronous update, which DynamoDB does not offer, lags too, but the write is acknowledged only after it.
+        No query is then stale, but writes are slower and can time out.
+        With {updates} updates and a crash, the table served {writesServed} of its writes.
 headline: [GSI leader crash, underprovisioned GSI]
 picture: lag
-metrics: [indexLagP50, indexLagMax, staleQueries, throttling]
+metrics: [indexLagP50, indexLagMax, staleQueries, throttling, requestsFailed]
 labels: { indexLagP50: median lag, indexLagMax: longest lag }
 demonstration: { compared: healthy GSI, comparedQuestion: Can a query of an index miss an acknowledged write? }
 

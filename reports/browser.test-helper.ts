@@ -57,6 +57,24 @@ export async function openPage(
   return { page, errors, requests };
 }
 
+/** Asserts that a page is accessible and does not overflow, on a dark phone and a light desktop. */
+export async function checkBothLayouts(
+  t: ExecutionContext,
+  page: Page,
+  checkMore?: () => Promise<void>,
+): Promise<void> {
+  for (const [width, colorScheme] of [
+    [390, "dark"],
+    [1280, "light"],
+  ] as const) {
+    await page.setViewportSize({ width, height: 930 });
+    await page.emulateMedia({ colorScheme });
+    t.deepEqual(await findAccessibilityViolations(page), []);
+    t.is(await page.evaluate("document.documentElement.scrollWidth"), width);
+    await checkMore?.();
+  }
+}
+
 /** Returns the accessibility violations that axe rates as serious or worse. */
 export async function findAccessibilityViolations(page: Page): Promise<readonly string[]> {
   await page.evaluate(axe.source);

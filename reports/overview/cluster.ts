@@ -44,15 +44,20 @@ export function renderCluster(
 
 /** @param showsSides prefers a request during a network partition to the case's main animation */
 function chooseStill({ film, films = {}, result }: CaseRecording, showsSides: boolean) {
-  const stills = [film ?? [], Object.values(films)]
+  const animations = [film ?? [], Object.values(films)]
     .flat()
     // An invariant that a setting gives up says less than its effect on clients.
     .filter(({ about }) => about !== "violation" || result.verdict !== "holds")
-    .filter(({ roles }) => roles.some(isReplica) && roles.filter(isReplica).length <= maxReplicas)
-    .map(reduceToKeyStep);
-  const hasSides = ({ cuts, steps }: Animation) => cuts.length > 0 && steps[0]!.requests.length > 0;
-  return (showsSides && stills.find(hasSides)) || stills[0];
+    .filter(({ roles }) => roles.some(isReplica) && roles.filter(isReplica).length <= maxReplicas);
+  const stills = animations.map((each) => reduceToStep(each, each.steps[findKeyStep(each)]!));
+  if (!showsSides) return stills[0];
+  const others = animations.flatMap((each) => each.steps.map((step) => reduceToStep(each, step)));
+  return [...stills, ...others].find(hasSides) ?? stills[0];
 }
+
+/** A request that a router never passed on would have no arrow. */
+const hasSides = ({ cuts, steps: [step] }: Animation): boolean =>
+  cuts.length > 0 && step!.requests.length > 0 && step!.messages.length > 0;
 
 function renderStill(still: Animation, label: string): Markup {
   const [step, replicas] = [still.steps[0]!, still.roles.filter(isReplica)];
@@ -68,15 +73,14 @@ function renderStill(still: Animation, label: string): Markup {
   return markup`<figure class="cluster">${drawAnimationStill(described, 0, layOutStill(still, clusterWidth))}<figcaption><b>${label} ${instantText(step.from, 2)}:</b> ${caption}</figcaption></figure>`;
 }
 
-/** Keeps the replicas and the client of the key step. Logs and routers are left to the report. */
-function reduceToKeyStep({ logs: _, ...animation }: Animation): Animation {
-  const step = animation.steps[findKeyStep(animation)]!;
+/** Keeps the replicas and the client of one step. Logs and routers are left to the report. */
+function reduceToStep({ logs: _, ...animation }: Animation, step: AnimationStep): Animation {
   const isRelay = (name: string) =>
     animation.roles.some(({ role, part }) => role === name && part === "between");
   const origins = new Map<string, string>();
   const messages = step.messages.flatMap((message): DrawnMessage[] => {
     const from = origins.get(message.from) ?? message.from;
-    if (!isRelay(message.to)) return [{ ...message, from }];
+    if (!isRelay(message.to)) return from === message.to ? [] : [{ ...message, from }];
     origins.set(message.to, from);
     return [];
   });

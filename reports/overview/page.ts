@@ -109,7 +109,7 @@ ${source && renderRerunPanel(result, id, source)}<div data-part>
 <div class="opening"><div>${result.setup && markup`<p class="setup">${result.setup.text}</p>`}${renderAnnouncements(result)}${renderRunAnswer(result)}${renderWarnings(result.cases)}</div>${trusted(picture.cluster)}</div>
 <div class="picture">${embedFragment(trusted(picture.charts), `${id}-`, report)}</div>
 ${renderScorecard({ ...scorecard, rows })}${!report && command}</div>
-<p class="actions">${playground && markup`<a class="button primary" href="${playground}">Change this scenario</a>`}<span data-part>${reportLink}</span>${file && markup`<a class="button" download="${file.name}" href="${toDataUrl(file.text)}">Save the scenario file</a>`}<span class="small soft" data-part>${isLesson(result) && explainVerdict(result)}</span></p>
+<p class="actions">${playground && markup`<a class="button primary" href="${playground}">Change this scenario</a>`}<span data-part>${reportLink}</span>${file && markup`<a class="button" download="${file.name}" href="${toDataUrl(file.text)}">Save the ${source && markup`<span class="if-rerun">original </span>`}scenario file</a>`}<span class="small soft" data-part>${isLesson(result) && explainVerdict(result)}</span></p>
 ${file && markup`<details><summary>Show ${file.name}</summary><pre><code>${file.text}</code></pre></details>`}</section>
 `;
 }

@@ -2,7 +2,11 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import test, { type ExecutionContext } from "ava";
-import { findAccessibilityViolations, openBrowser } from "../../../reports/browser.test-helper.ts";
+import {
+  checkBothLayouts,
+  findAccessibilityViolations,
+  openBrowser,
+} from "../../../reports/browser.test-helper.ts";
 import { coreScenarios } from "../../../scenarios/catalog/core-scenarios.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 import { settle } from "../site/playground/lab.test-helper.ts";
@@ -117,16 +121,9 @@ test("the five topics have charts, and open in the playground [needs chromium]",
   page.on("pageerror", ({ message }) => errors.push(message));
   await page.goto(pathToFileURL(path("o/overview.html")).href);
   const sections = await page.locator(".scenario").all();
-  for (const [width, colorScheme] of [
-    [390, "dark"],
-    [1280, "light"],
-  ] as const) {
-    await page.setViewportSize({ width, height: 930 });
-    await page.emulateMedia({ colorScheme });
-    t.deepEqual(await findAccessibilityViolations(page), []);
-    t.is(await page.evaluate("document.documentElement.scrollWidth"), width);
+  await checkBothLayouts(t, page, async () => {
     for (const section of sections) t.true((await section.locator(".chart:visible").count()) > 1);
-  }
+  });
 
   if (process.env.UPDATE_GOLDEN === "1") {
     const picture = fileURLToPath(new URL("../../../docs/overview.png", import.meta.url));

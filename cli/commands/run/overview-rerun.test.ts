@@ -2,11 +2,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import type { RunResult } from "../../../properties/results/run-result.ts";
-import {
-  findAccessibilityViolations,
-  openBrowser,
-  openPage,
-} from "../../../reports/browser.test-helper.ts";
+import { checkBothLayouts, openBrowser, openPage } from "../../../reports/browser.test-helper.ts";
 import { coreScenarios } from "../../../scenarios/catalog/core-scenarios.ts";
 import { listVariants } from "../../../scenarios/engine/overrides/variants.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
@@ -139,15 +135,8 @@ test("the five topics rerun by mouse and keyboard, from one file [needs chromium
   await waitForCommand(/--set shards=5 --set rate=10\/s$/);
   t.is(await page.getAttribute(":focus", "value"), "10/s");
   t.is(page.workers().length, 1);
-  for (const [width, colorScheme] of [
-    [390, "dark"],
-    [1280, "light"],
-  ] as const) {
-    await page.setViewportSize({ width, height: 930 });
-    await page.emulateMedia({ colorScheme });
-    t.deepEqual(await findAccessibilityViolations(page), []);
-    t.is(await page.evaluate("document.documentElement.scrollWidth"), width);
-  }
+  await checkBothLayouts(t, page);
+  t.true(await section.getByRole("link", { name: "Save the original scenario file" }).isVisible());
 
   await section.getByRole("button", { name: "Reset" }).press("Enter");
   t.is(await section.locator(".lesson").textContent(), original);

@@ -54,9 +54,13 @@ test("each topic has its setup and a picture of its cluster, under a title with 
   const written = /writes (\d+)/.exec(quorum!.caption)![1]!;
   t.deepEqual(quorum!.readCircles(), [written, written]);
 
-  t.regex(cap!.setup, /DynamoDB \(strong reads\), Dynamo, or Cassandra \(reads at ONE\)/);
-  t.regex(cap!.caption, /With 2 of these 3 replicas unreachable, .* the request fails/);
-  t.regex(cap!.alternative, /zone a: old leader.*zone c: new leader/);
+  t.regex(
+    cap!.setup,
+    /DynamoDB \(strong reads\), Dynamo, or Cassandra \(reads and writes at ONE\)/,
+  );
+  t.regex(cap!.caption, /separates zone a from zones b, c\. .* this attempt is not served/);
+  t.regex(cap!.alternative, /zone a: leader.*zone c: follower/);
+  t.is(cap!.count(".film-arrow"), 3, "the write, and two appends that are lost");
   t.is(cap!.count(".film-cut"), 1);
 
   t.regex(gsi!.setup, /a GSI \(provisioned, 200 RCU and 10 WCU\).* crashed in 1 case\.$/);

@@ -64,16 +64,26 @@ function mergeCases(valuesByCase: readonly (readonly string[])[]): string {
 const getTitle = ({ assembled: { system } }: PreparedCase): string =>
   getSystemChecks(system).getTitle?.(getSettingValues(system)) ?? system.name;
 
-/** Names the level of reads, if the workload has reads and the database offers a choice. */
+/** Names the levels of the workload's reads and writes, if the database offers a choice. */
 function describeDatabase(each: PreparedCase): string {
   const { system, clientGroups } = each.assembled;
-  const levels = clientGroups.flatMap(({ workload }) =>
-    isRecorded(workload) || !workload.mix.get ? [] : describeWorkload(workload).Reads!,
-  );
+  const workloads = clientGroups.flatMap(({ workload }) => (isRecorded(workload) ? [] : workload));
   const hasChoice = new Set(Object.values(getSystemDriver(system).reads)).size > 1;
-  const reads = hasChoice ? mergeCases([levels]) : "";
-  const phrase = /strong|eventual/.test(reads) ? `${reads} reads` : `reads at ${reads}`;
-  return `${getTitle(each)}${reads && ` (${phrase})`}`;
+  const reads = mergeCases([
+    workloads.flatMap((it) => (hasChoice && it.mix.get ? describeWorkload(it).Reads! : [])),
+  ]);
+  const writes = mergeCases([
+    workloads.flatMap(({ mix, writeConsistency }) =>
+      mix.put || mix.update || mix.delete ? (writeConsistency ?? []) : [],
+    ),
+  ]);
+  const describe = (noun: string, level: string) =>
+    level && (/strong|eventual/.test(level) ? `${level} ${noun}` : `${noun} at ${level}`);
+  const levels =
+    reads === writes
+      ? describe("reads and writes", reads)
+      : joinWithAnd([describe("reads", reads), describe("writes", writes)].filter(Boolean));
+  return `${getTitle(each)}${levels && ` (${levels})`}`;
 }
 
 /** Only a system that meters its usage has capacity units. */

@@ -2,7 +2,7 @@
 
 import { findSettingValue, hasName } from "../../sim/parts/settings/setting.ts";
 import { parseDuration } from "../../sim/parts/text/duration-text.ts";
-import { didYouMean } from "../../sim/parts/text/nearest.ts";
+import { didYouMean, findNearestName } from "../../sim/parts/text/nearest.ts";
 import {
   type Control,
   type ControlTarget,
@@ -23,6 +23,7 @@ import { applyEdits } from "./edits.ts";
 import { Entry, EntryError } from "./entry.ts";
 import { findBoundedMetric } from "./expect/metrics.ts";
 import { limits } from "./limits.ts";
+import type { FileNote } from "./notes.ts";
 import { controlSchema, scenarioFileSchema } from "./schema/schema.ts";
 
 type Changes = Readonly<Record<string, string>>;
@@ -103,6 +104,7 @@ export function suggestControl(
  * Adds the file's controls, and the labels of its cases.
  *
  * @param readCases reads the file with other edits
+ * @param onNote for a demonstration, whose copy may run on a system without a control's setting
  */
 export function addControls(
   built: Scenario,
@@ -110,6 +112,7 @@ export function addControls(
   edits: Changes,
   fileCases: readonly FileCase[],
   readCases: (edits: Changes) => readonly Case[],
+  onNote?: (note: FileNote) => void,
 ): Scenario {
   const hasControls = listEntries(document).length > 0;
   if (!hasControls && !fileCases.some(({ label }) => label)) return built;
@@ -121,6 +124,7 @@ export function addControls(
     edited: { data: applyEdits(document, edits).data, caseKeys: fileCases.map(({ keys }) => keys) },
     cases: built.cases,
     listOriginalCases: () => (original ??= readCases(Object.fromEntries(others))),
+    onNote,
   });
   const cases = built.cases.map((each, index) => {
     const label = fileCases[index]?.label;
@@ -154,6 +158,7 @@ interface ControlContext {
   readonly cases: readonly Case[];
   /** The cases without the edits of their settings. */
   listOriginalCases(): readonly Case[];
+  readonly onNote: ((note: FileNote) => void) | undefined;
 }
 
 export const listCaseSettings = ({ system, client = {} }: Case) =>
@@ -171,10 +176,11 @@ function readControls(document: ParsedDocument, context: ControlContext): Contro
       taken.set(each.string(), draft.name);
       return { entry: each, ...readTarget(each, context) };
     });
-    const { own } = read[0]!;
-    const different = read.find((each) => !isSameValue(each.own, own));
+    const [first, ...rest] = read.filter(({ own }) => own !== undefined);
+    const own = first?.own ?? draft.choices[0]!.value;
+    const different = rest.find((each) => !isSameValue(each.own!, own));
     different?.entry.fail(
-      `${different.target.name} is ${different.own}, but ${read[0]!.target.name} is ${own}: expected the same value in all targets of a control`,
+      `${different.target.name} is ${different.own}, but ${first!.target.name} is ${own}: expected the same value in all targets of a control`,
     );
     const targets = read.map(({ target }) => target);
     validateName(entry, targets, context.cases);
@@ -195,7 +201,8 @@ function validateName(entry: Entry, targets: readonly ControlTarget[], cases: re
   if (problem) entry.fail(`the control's name "${name}" ${problem}: choose another`, "key");
 }
 
-function readTarget(entry: Entry, { original, edited, cases, listOriginalCases }: ControlContext) {
+function readTarget(entry: Entry, context: ControlContext) {
+  const { original, edited, cases, listOriginalCases, onNote } = context;
   const name = entry.string();
   const [, position, path = name] = /^cases\.(\d+)\.(.+)$/.exec(name) ?? [];
   const index = position === undefined ? undefined : Number(position);
@@ -209,9 +216,14 @@ function readTarget(entry: Entry, { original, edited, cases, listOriginalCases }
     const all = isPath(name) ? listOriginalCases() : cases;
     const settings = (index === undefined ? all : [all[index]!]).flatMap(listCaseSettings);
     const names = [...new Set(settings.map((each) => each.name))];
-    const own =
-      findSettingValue(settings, setting) ??
-      entry.fail(`unknown setting "${setting}"${didYouMean(setting, names)}`);
+    const own = findSettingValue(settings, setting);
+    if (own === undefined) {
+      if (!onNote) entry.fail(`unknown setting "${setting}"${didYouMean(setting, names)}`);
+      const nearest = findNearestName(setting, names);
+      const describe = () =>
+        `this control has no effect, because the system has no setting "${setting}"${nearest ? `: did you mean ${nearest}?` : ""}`;
+      onNote({ position: entry.describe(""), describe });
+    }
     return { own, target: { name, caseName, setting } };
   }
   const lookUp = ({ data, caseKeys }: FileVersion): string | undefined => {

@@ -123,17 +123,18 @@ export function readScenarioSource(
   const fileCases = opened.flatMap(({ fileCase }) => fileCase ?? []);
   const combined = fileCases.length === 0 ? scenarios[0]! : combineCases(scenarios, fileCases);
   const { setup, source, edits } = opened[0]!;
-  const built = addControls(combined, source, edits, fileCases, (others) =>
+  const { fields } = setup;
+  const notes = parts.flatMap((part) => part.notes);
+  const demonstration = readDemonstration(fields.demonstration);
+  const readCases = (others: ScenarioOrigin["edits"]) =>
     openSource({ ...source, isValid: true }, others).flatMap(
       (each, index) => readCase(each, modules[index]!).scenario.cases,
-    ),
-  );
-  const { fields } = setup;
+    );
+  const onNote = demonstration ? (note: FileNote) => notes.push(note) : undefined;
+  const built = addControls(combined, source, edits, fileCases, readCases, onNote);
   pathListers.set(built.file!, () => listEditablePaths(applyEdits(source.document, edits)));
-  const notes = parts.flatMap((part) => part.notes);
   const cases = guardUnmodeledKeys(built.cases, notes);
   const read = { ...built, ...readPresentation(fields, built), cases };
-  const demonstration = readDemonstration(fields.demonstration);
   return {
     scenario: scenario(demonstration ? toDemonstration(read, demonstration, fileCases) : read),
     notes,

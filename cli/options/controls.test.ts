@@ -95,6 +95,26 @@ test("an injected bug changes no setup", async (t) => {
   t.true(cases[0]!.properties.some(({ metric, verdict }) => metric && verdict === "broken"));
 });
 
+test("a demonstration on a system without a control's setting does not offer that control", async (t) => {
+  const { type } = setUp(
+    t,
+    file(true).replace("set: leaderLease", "set: leaderLese").replace("{lease}", "{leaderLease}"),
+  );
+  const { code, out, err } = await type("run own.yaml --seed 1 --no-report");
+  t.is(code, 0);
+  t.regex(err, /own\.yaml:\d+:\d+: this control has no effect.* did you mean leaderLease\?/);
+  t.regex(out, /^change with --set: pace=.*, quorum=[^=]*$\noutcome/m);
+  t.is((await type("run own.yaml --set lease=1s")).code, 254);
+});
+
+test("without its answer, a topic's outcome still names the loss of another case", async (t) => {
+  const line = "run quorum-writes --set leaderLease=1500ms --seed 1 --no-report --quiet";
+  t.regex(
+    (await setUp(t).type(line)).out,
+    /^outcome: ✖ .* in the case "W=2, one down"\. In the case "W=1, failover": \d+ writes lost.*\nverdict: .* because with writeQuorum=1/,
+  );
+});
+
 test("a wrong control, label or value names its cause", async (t) => {
   for (const [text, replacement, message] of [
     [
@@ -110,7 +130,7 @@ test("a wrong control, label or value names its cause", async (t) => {
     ["{pace} with", "{pase} with", /unknown control or setting "pase": did you mean pace/],
     ["set: leaderLease", "set: workload.rate", /already set by the control pace/],
   ] as const) {
-    const { code, err } = await setUp(t, file(true).replace(text, replacement)).type(
+    const { code, err } = await setUp(t, file(false).replace(text, replacement)).type(
       "run own.yaml",
     );
     t.is(code, 254);
@@ -122,6 +142,7 @@ test("a wrong control, label or value names its cause", async (t) => {
     ["own.yaml --set lease=1s --set leaderLease=2s", /leaderLease is changed twice/],
     ["own.yaml --set leaderLease=1s --vary lease=1s,2s", /leaderLease/],
     ["hot-partition-throttling --set shard=5", /did you mean shards\?/],
+    ["own.yaml gsi-lag --set pace=busy", /and in gsi-lag: unknown setting "pace"/],
     ["gsi-lag --index-wcu 100", /use --set indexWcu=100/],
     ["gsi-lag --set table.indexes.0.wcu=100", /did you mean the control indexWcu/],
     ["leader-election --wcu 500", /use --set table\.wcu=500/],

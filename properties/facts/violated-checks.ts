@@ -1,8 +1,8 @@
 /** Selects the failed checks of a case, and names each by the fields that the check declares. */
 
 import { countOf } from "../../sim/parts/text/number-text.ts";
-import { getCheckLabel } from "../results/lead.ts";
-import type { CaseResult, PropertyResult } from "../results/run-result.ts";
+import { expectsFailure, getCheckLabel } from "../results/lead.ts";
+import type { CaseResult, PropertyResult, RunResult } from "../results/run-result.ts";
 import { addStoredDescription } from "./stored-checks.ts";
 
 export type CheckedCase = Pick<CaseResult, "properties"> & Partial<Pick<CaseResult, "settings">>;
@@ -13,6 +13,15 @@ export const isPrediction = ({ kind }: Pick<PropertyResult, "kind">): boolean =>
 
 export const hasInjectedBug = ({ settings = [] }: Pick<CheckedCase, "settings">): boolean =>
   settings.some(({ name }) => name === "bug");
+
+/**
+ * A control run is a variant without the mechanism under test, so it must fail. If the first case
+ * must fail too, the failure is the subject of the scenario, unless a bug was injected to cause it.
+ */
+export function isControlRun({ cases }: Pick<RunResult, "cases">, result: CaseResult): boolean {
+  if (!expectsFailure(result)) return false;
+  return hasInjectedBug(result) || !expectsFailure(cases[0] ?? result);
+}
 
 /** Lists the failed checks of guarantees, the most informative first. */
 export const listViolatedChecks = ({ properties }: CheckedCase): readonly PropertyResult[] =>

@@ -1,6 +1,6 @@
 /** Wording for how results compare with the scenario's expectations, which is not the outcome. */
 
-import { hasInjectedBug, isPrediction } from "../facts/violated-checks.ts";
+import { hasInjectedBug, isControlRun, isPrediction } from "../facts/violated-checks.ts";
 import { expectsFailure, getCaseLabel, isAllowedFailure } from "../results/lead.ts";
 import type { CaseResult, PropertyResult, RunResult } from "../results/run-result.ts";
 import type { Verdict } from "../results/verdict.ts";
@@ -34,11 +34,12 @@ export const isLesson = ({ verdict, subject, capacity }: RunResult): boolean =>
 export function explainVerdict(result: RunResult): string {
   const { verdict, sentence, cases, checkSummary = `${describeVerdict(result)}.` } = result;
   if (verdict !== "holds") return sentence;
-  const { tone, caseName } = describeOutcome(result);
+  const { tone, caseName, detailCaseLabel } = describeOutcome(result);
   const main = cases.find(({ name }) => name === caseName) ?? cases[0]!;
   if (tone !== "bad" && !main?.facts?.failsCapacity) return checkSummary;
   // The outcome can be bad because of another case that its sentence mentions.
-  const mentioned = [main, ...(result.subject?.cases ?? []).map((index) => cases[index]!)];
+  const named = cases.filter((each) => getCaseLabel(result, each) === detailCaseLabel);
+  const mentioned = [main, ...named, ...(result.subject?.cases ?? []).map((at) => cases[at]!)];
   const worst = mentioned.find((each) => examineCase(each).outcome.tone === "bad") ?? main;
   return `${checkSummary} ${explainBadOutcome(result, worst)}`;
 }
@@ -54,15 +55,6 @@ function explainBadOutcome(result: RunResult, main: CaseResult): string {
   return examineCase(main).problems.some(({ tone }) => tone === "bad")
     ? "The database allows this outcome under these conditions."
     : "The database allows this: its guarantees do not cover capacity or cost.";
-}
-
-/**
- * A control run is a variant without the mechanism under test, so it must fail. If the first case
- * must fail too, the failure is the subject of the scenario, unless a bug was injected to cause it.
- */
-export function isControlRun({ cases }: Pick<RunResult, "cases">, result: CaseResult): boolean {
-  if (!expectsFailure(result)) return false;
-  return hasInjectedBug(result) || !expectsFailure(cases[0] ?? result);
 }
 
 export interface CheckStatus {

@@ -1,7 +1,8 @@
 import test from "ava";
 import { getCaseFacts } from "../facts/stored-facts.ts";
+import { isControlRun } from "../facts/violated-checks.ts";
 import type { CaseResult, PropertyResult, RunResult } from "../results/run-result.ts";
-import { describeCheckStatus, describeVerdict, isControlRun } from "./expectations.ts";
+import { describeCheckStatus, describeVerdict } from "./expectations.ts";
 import {
   allowsCheckMark,
   describeCaseOutcome,

@@ -5,6 +5,7 @@
  * the main case.
  */
 
+import { isControlRun } from "../facts/violated-checks.ts";
 import { getAnswerWord, isNo } from "../results/capacity-result.ts";
 import { getCaseLabel, selectLeadCases } from "../results/lead.ts";
 import type { Outcome, OutcomeTone } from "../results/outcome-result.ts";
@@ -58,15 +59,12 @@ export function describeOutcome(result: RunResult): Outcome {
     ...(detail && detailCaseLabel && { detailCaseLabel }),
   };
   if (cases.length === 1) return { ...headline, cases };
-  // If the main case only missed a prediction, also report the problem of another case's clients.
   const affectedIndex =
-    verdict === "broken" && !isAboutSubject && main.problems.length === 0
-      ? findAffectedCase(findings)
-      : -1;
+    isAboutSubject || isAboutTable ? -1 : findAffectedCase(result, findings, main);
   if (affectedIndex >= 0) {
     return {
       label: `${formatProblem({ text: label, ...(cause && { cause }) })} in the case "${mainLabel}"`,
-      tone,
+      tone: verdict === "broken" ? tone : "bad",
       detail: findings[affectedIndex]!.problems[0]!.text,
       detailCaseLabel: getCaseLabel(result, result.cases[affectedIndex]!),
       caseName: mainCase.name,
@@ -79,8 +77,21 @@ export function describeOutcome(result: RunResult): Outcome {
   return { ...headline, caseName: mainCase.name, ...(caseLabel && { caseLabel }), cases };
 }
 
-/** Prefers an outage or failed requests, because the scenario expects its losses and anomalies. */
-function findAffectedCase(findings: readonly CaseFindings[]): number {
+/**
+ * Returns another case whose problem the main case would hide, or -1. In a run that holds, that is
+ * a loss or a wrong result. If the main case only missed a prediction, an outage or failed requests
+ * come first, because the scenario expects its losses and anomalies.
+ */
+function findAffectedCase(
+  result: RunResult,
+  findings: readonly CaseFindings[],
+  main: CaseFindings,
+) {
+  if (result.verdict === "holds" && main.outcome.tone !== "bad")
+    return findings.findIndex(
+      ({ problems }, at) => problems[0]?.tone === "bad" && !isControlRun(result, result.cases[at]!),
+    );
+  if (result.verdict !== "broken" || main.problems.length > 0) return -1;
   const unavailable = findings.findIndex(
     ({ problems: [first] }) => first?.aspect === "outage" || first?.aspect === "availability",
   );

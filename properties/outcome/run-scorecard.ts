@@ -1,5 +1,6 @@
 /** Builds the scorecard of the cases of a run. */
 
+import { isControlRun } from "../facts/violated-checks.ts";
 import { findMetricRecord, listKeyMetrics } from "../metrics/metric-labels.ts";
 import { expectsFailure, getCaseLabel } from "../results/lead.ts";
 import { toStandardMetric } from "../results/metric-aliases.ts";
@@ -13,7 +14,7 @@ import {
   standardColumns,
 } from "./case-cells.ts";
 import { describeEarlyStop } from "./case-outcome.ts";
-import { describeVerdict, isControlRun, isLesson } from "./expectations.ts";
+import { describeVerdict, isLesson } from "./expectations.ts";
 import { listMetricColumns } from "./metric-columns.ts";
 import { describeCaseOutcome, findEarlyStop } from "./outcome.ts";
 import { isProblem, type Scorecard, type ScorecardColumn, type ScorecardRow } from "./scorecard.ts";

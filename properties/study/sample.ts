@@ -1,9 +1,9 @@
 /** Reduces the result of a run to what a study keeps. */
 
 import { getCaseFacts } from "../facts/stored-facts.ts";
+import { isControlRun } from "../facts/violated-checks.ts";
 import { listScenarioMetrics, selectMetrics } from "../metrics/metric-labels.ts";
 import { examineCase, findEarlyStop } from "../outcome/case-outcome.ts";
-import { isControlRun } from "../outcome/expectations.ts";
 import { createRunScorecard } from "../outcome/run-scorecard.ts";
 import { getCaseLabel } from "../results/lead.ts";
 import { getMetrics, toStandardMetric } from "../results/metric-aliases.ts";

@@ -1,6 +1,6 @@
 /** The types and layout that all lead pictures share. A lead picture is the one that opens a report. */
 
-import { isControlRun } from "../../properties/outcome/expectations.ts";
+import { isControlRun } from "../../properties/facts/violated-checks.ts";
 import type { Incident } from "../../properties/results/incident.ts";
 import { getCaseLabel, type LeadPicture } from "../../properties/results/lead.ts";
 import type { RunResult } from "../../properties/results/run-result.ts";

@@ -1,8 +1,8 @@
 /** The lead picture that compares a few metrics across all cases. */
 
 import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
+import { isControlRun } from "../../properties/facts/violated-checks.ts";
 import { findMetricRecord, getMetricLabel } from "../../properties/metrics/metric-labels.ts";
-import { isControlRun } from "../../properties/outcome/expectations.ts";
 import { describeMeasure } from "../../properties/outcome/metric-columns.ts";
 import { getCaseLabel, getCheckLabel } from "../../properties/results/lead.ts";
 import { getMetrics, toStandardMetric } from "../../properties/results/metric-aliases.ts";

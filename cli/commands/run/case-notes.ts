@@ -113,7 +113,7 @@ export function listCaseNotes(
       const names =
         rank === noteRanks.limit && labels.length > 2
           ? countOf(labels.length, "case")
-          : labels.join("; ");
+          : [...new Set(labels)].join("; ");
       const subject = labels.length === cases.length && !result.baseline ? "all cases" : names;
       return `${rank === noteRanks.severeProblem ? `${toneSymbols.bad} ` : ""}${subject}: ${text}`;
     });

@@ -232,14 +232,18 @@ async function runNamed(
   const requests: RunRequest[] = [];
   let drawn: number | undefined;
   const withOneSeed = { ...io, drawSeed: () => (drawn ??= io.drawSeed()) };
-  for (const name of names)
-    requests.push(
-      readRequest(
-        withOneSeed,
-        await findScenario(io, withSystemSuffix(name, flags), options),
-        flags,
-      ),
-    );
+  for (const name of names) {
+    const scenario = await findScenario(io, withSystemSuffix(name, flags), options);
+    try {
+      requests.push(readRequest(withOneSeed, scenario, flags));
+    } catch (error) {
+      // The earlier scenarios have accepted the same options.
+      if (requests.length === 0 || !(error instanceof UsageError)) throw error;
+      throw new UsageError(
+        `every scenario gets the same options, and in ${name}: ${error.message}`,
+      );
+    }
+  }
   const [request, ...others] = requests;
   if (request === undefined) throw new UsageError(`run requires a scenario or --claims: ${usage}`);
   const scenarios = requests.map(({ scenario }) => scenario);

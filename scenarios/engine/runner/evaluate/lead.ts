@@ -6,8 +6,8 @@
 
 import { getSystemChecks } from "../../../../properties/contracts/system-checks.ts";
 import { getCaseFacts } from "../../../../properties/facts/stored-facts.ts";
+import { isControlRun } from "../../../../properties/facts/violated-checks.ts";
 import { isColumnName } from "../../../../properties/outcome/case-cells.ts";
-import { isControlRun } from "../../../../properties/outcome/expectations.ts";
 import { describeCaseOutcome, tonesBySeverity } from "../../../../properties/outcome/outcome.ts";
 import {
   getCheckName,

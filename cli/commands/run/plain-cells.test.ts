@@ -23,18 +23,18 @@ test.serial(
       "case | write outage | failovers",
       "case | lost writes | requests failed",
       "case | writes not served, majority side | writes not served, minority side | stale reads",
-      "case | median lag | longest lag | stale queries | requests throttled",
+      "case | median lag | longest lag | stale queries | requests throttled | requests failed",
       "case | requests throttled",
     ]);
     for (const row of [
       "follower crash | none seen | 0",
       "W=1, failover | 23 | none",
       "DynamoDB | 1.6 % | 100 % | none",
-      "healthy GSI | 8.01 ms | 70.1 ms | 5 of 29 | none",
+      "healthy GSI | 8.01 ms | 70.1 ms | 5 of 29 | none | none",
     ])
       t.true(text.includes(`\n  ${row}\n`), row);
     const prose = text.replaceAll("\n", " ");
-    t.regex(prose, /For 1\.92 s if it is the leader, because .* the old lease of 2 s must expire/);
+    t.regex(prose, /For 1\.92 s if it is the leader, because .* the old lease of 2 s must pass/);
     t.regex(prose, /Cassandra's driver sends requests to unreachable nodes/);
     t.regex(prose, /One key lives in one partition/);
     t.notRegex(text, /✖|checks? passed/);

@@ -77,13 +77,13 @@ test("cp-vs-ap draws every system, and its AP timeouts end once the partition is
 test("gsi-lag has stale queries beside fresh reads, and lanes for the GSI's replicas only", (t) => {
   const { result, lead, listTexts } = record(gsiLag);
   t.is(countLabels(lead.content), 2);
-  t.regex(result.explanation!, /the median; the asynchronous delay is assumed/);
+  t.regex(result.explanation!, /the median, with assumed delays/);
   for (const each of result.cases) {
     t.true(getMetrics(each).staleQueries!.value > 0);
     t.is(getMetrics(each).staleReads!.value, 0);
   }
   t.true(getMetrics(result.cases[0]!).indexLagP99!.value <= 100);
-  t.regex(result.subject!.clauses[0]!, /median; the asynchronous delay is assumed/);
+  t.regex(result.subject!.clauses[0]!, /median, with assumed delays/);
   const lanes = listTexts(/class="side"[^>]*>(.*?)</g);
   t.deepEqual(
     lanes.map((label) => /^storage-([abc])-\d$/.exec(label)?.[1]),

@@ -32,26 +32,26 @@ cases:
     expect: { metrics: { staleQueries: { min: 30% }, throttledByGsi: { min: 1 } } }
 
 controls:
-  indexWcu: { label: WCU of the GSI, set: cases.2.table.indexes.0.wcu, values: [5, 10, 100] }
+  indexWcu: { label: Write capacity of the GSI (WCU), set: cases.2.table.indexes.0.wcu, values: [5, 10, 100] }
   updates: { label: Updates of the GSI, set: gsiPropagationMode, values: [asynchronous, synchronous] }
 
 answer:
   outcome: >-
-    GSI lag was {indexLagP50 of healthy GSI} (median; the asynchronous delay is assumed), and up to {indexLagMax of GSI leader crash} after the GSI's leader crashed.
+    GSI lag was {indexLagP50 of healthy GSI} (median, with assumed delays), and up to {indexLagMax of GSI leader crash} after the GSI's leader crashed.
     A GSI with {indexWcu} WCU throttled {throttledShare of underprovisioned GSI} of the table's requests
   result: >-
-    By {indexLagP50 of healthy GSI} when healthy (the median; the asynchronous delay is assumed), and by up to {indexLagMax of GSI leader crash}
+    By {indexLagP50 of healthy GSI} when healthy (the median, with assumed delays), and by up to {indexLagMax of GSI leader crash}
     after its leader crashed.
   cause:
     - case: underprovisioned GSI
       text: >-
         Updates wait in a queue, and a full queue throttles the table's writes.
-        With {indexWcu} WCU, the GSI fell up to {indexLagMax} behind, and the table served {writesServed} of its writes.
+        With {indexWcu} WCU, the GSI fell up to {indexLagMax} behind and throttled {throttledShare} of the requests.
     - case: GSI leader crash
       text: >-
         A synchronous update, which DynamoDB does not offer, lags too, but the write is acknowledged only after it.
         No query is then stale, but writes are slower and can time out.
-        With {updates} updates and a crash, the table served {writesServed} of its writes.
+        With {updates} updates and a crash, {requestsServed} of the requests were served.
 headline: [GSI leader crash, underprovisioned GSI]
 picture: lag
 metrics: [indexLagP50, indexLagMax, staleQueries, throttling, requestsFailed]

@@ -18,7 +18,7 @@ cases:
 controls:
   shards: { label: Shards of the key, set: cases.1.workload.shards, values: [1, 2, 5, 50] }
   rate: { label: Rate of writes, set: workload.rate, values: [10/s, 40/s, 160/s] }
-  wcu: { label: WCU of the table, set: table.wcu, values: [1000, 10000, 40000] }
+  wcu: { label: Write capacity of the table (WCU), set: table.wcu, values: [1000, 10000, 40000] }
 
 answer:
   outcome: >-
@@ -31,7 +31,9 @@ answer:
     - case: one hot key
       text: The table has {wcu} WCU, and clients send writes of 50 WCU each at {rate}.
     - case: key in 50 shards
-      text: Shards help only if they fall into different partitions, and a table with more capacity has more partitions.
+      text: >-
+        Shards help only if they fall into different partitions, and a table with more capacity has more partitions.
+        With {shards as shard}, the table served {writesServed} of the writes.
 metrics: [throttling]
 picture: throttling
 demonstration: true

@@ -30,7 +30,7 @@ answer:
     case: leader crash
     text: >-
       For {longestOutage} if it is the leader, because the followers need {detection} of silence to start an election,
-      and the old lease of {lease} must expire. The longer wait decides.
+      and the rest of the old lease of {lease} must pass. The longer wait decides.
   cause:
     - A follower's crash left {outage of follower crash}.
     - case: follower cut off

@@ -44,7 +44,7 @@ answer:
     a failover left {loss of W=1, failover} at W=1 and {loss of W=2, failover} at W={quorum}.
     At W=3, one crash left {outage of W=3, one down}
   result:
-    - With one, a failover lost {lost of W=1, failover as acknowledged write}.
+    - With a quorum of one, a failover lost {lost of W=1, failover as acknowledged write}.
     - With three, one crash stopped writes for {longestOutage of W=3, one down}.
   cause:
     - case: W=2, one down

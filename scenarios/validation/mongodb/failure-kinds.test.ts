@@ -74,12 +74,18 @@ test("a silent failover waits for the sync source, and sometimes for a second he
   const slowPhases = new Set<string>();
   for (let seed = 1; seed <= 12; seed += 1) {
     const fault = "{ at: 10s, isolate: primary, for: 60s }";
-    const { summary, outage, result } = await runFile(fault, { seed, duration: 90 });
+    const { summary, outage, result, requests } = await runFile(fault, { seed, duration: 90 });
     t.deepEqual(summary, { ...healthy, failovers: 1 });
     t.true(isBetween(outage, 16.5, 24), `seed ${seed}: ${outage} s`);
-    const { takeover, retries } = result.facts!.outage!.phases!;
-    slowPhases.add(takeover > seconds(5) ? "catch-up" : "replication");
-    t.true(retries < seconds(0.5), "clients do not cause the outage");
+    const { phases, causes } = result.facts!.outage!;
+    slowPhases.add(phases!.takeover > seconds(5) ? "catch-up" : "replication");
+    // A driver without a primary polls every 500 ms, and its next write then arrives within 10 ms.
+    for (const { from, until } of causes!.filter(({ reason }) => reason === "retries")) {
+      const { invoked } = requests.find(
+        (each) => each.kind === "put" && each.invoked > from + seconds(0.5),
+      )!;
+      t.true(until < invoked + seconds(0.01), `seed ${seed}: clients do not cause the outage`);
+    }
   }
   t.is(slowPhases.size, 2);
 });

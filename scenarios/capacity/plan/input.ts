@@ -34,4 +34,6 @@ export interface PlanInput {
   readonly config: Config;
   readonly client: ClientSettings;
   readonly changes: Readonly<Record<string, string>>;
+  /** The seed's placement of the keys, which also decides the items of a sparse index. */
+  readonly keySalt?: string | undefined;
 }

@@ -64,11 +64,11 @@ export function planVariation(
     applyTableOverrides(described, parseWorkloadFlags(load).table),
     options,
   );
-  const given = buildTraffic(input);
-  const traffic = { ...given, timeline: vary(given.timeline) };
-  const table = scaleToFirstRate(input, traffic);
   const { placement = options.placement ?? "random" } = readTopologyChanges(input.changes);
   const { keySalt } = drawPlacement({ placement }, seed);
+  const given = buildTraffic({ ...input, keySalt });
+  const traffic = { ...given, timeline: vary(given.timeline) };
+  const table = scaleToFirstRate(input, traffic);
   const state = createPlanState({ ...input, table }, traffic, seed, keySalt);
   simulate(state);
 

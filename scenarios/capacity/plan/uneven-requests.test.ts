@@ -151,6 +151,19 @@ test("a sparse index gets all or none of the writes to a given hot key", (t) => 
   t.regex(byDefault.caveats.join(), /sparse index/);
 });
 
+test("a sparse index has the hot key on the same seeds as in the event simulation", (t) => {
+  const table = { indexes: [{ ...index, coverage: 0.5 }] };
+  const load = { writes: "1", itemBytes: "1000B", rate: "10/s:2s", keys: "1" };
+  const seen = new Set<boolean>();
+  for (let seed = 1; seed <= 6; seed += 1) {
+    const { usage, requests } = runEvents({ table, load, seed });
+    const isIndexed = sumUnits(usage, "write") > requests.length;
+    seen.add(isIndexed);
+    t.is(sumUnits(planCapacity({ table, load, seed }).usage, "write"), isIndexed ? 40 : 20);
+  }
+  t.is(seen.size, 2);
+});
+
 test("the answer names a GSI that is falling behind, but not one that is catching up", (t) => {
   const answer = (rate: string): string =>
     formatPlanAnswer(

@@ -159,7 +159,7 @@ const maxTracedItems = 2_000;
  * The default keys are invented, so for them the average is the better estimate.
  */
 function listTracedItems(
-  { table, workload: { sort }, overrides }: PlanInput,
+  { table, workload: { sort }, overrides, keySalt }: PlanInput,
   spaces: readonly KeyShares[],
 ): readonly PopularItem[] {
   const isSparse = table.indexes.some(({ coverage = 1 }) => coverage < 1);
@@ -170,7 +170,7 @@ function listTracedItems(
     .flatMap(({ popular }) => popular.slice(0, maxTracedItems / sortKeyCount))
     .flatMap(({ name, share }) =>
       Array.from({ length: sortKeyCount }, (_, position) => ({
-        key: itemKey(name, sort && position),
+        key: itemKey(name, sort && position, keySalt),
         share: share / total / sortKeyCount,
       })),
     );

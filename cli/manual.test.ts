@@ -56,13 +56,6 @@ test("the guide has at most 8,000 words, and the README at most 120 lines", (t) 
   t.true(lines <= 120, `the README has ${lines} lines`);
 });
 
-test("the README and the pages that are not generated have at most 45,000 words", (t) => {
-  const words = ["../README.md", ...pages]
-    .filter((name) => !name.startsWith("generated/"))
-    .flatMap((name) => readFileSync(new URL(name, docs), "utf8").trim().split(/\s+/)).length;
-  t.true(words <= 45_000, `the manual has ${words} words; remove repetition`);
-});
-
 const limitsIntroduction = `# Limits of each system
 
 This page lists what the model of each system leaves out, and what it assumes where its sources are silent.

@@ -45,6 +45,7 @@ for (const [version, folder] of [
   ["0.4.0", "0.4.0"],
   ["0.5.0", "0.5.0"],
   ["0.6.0", "0.6.0"],
+  ["0.7.0", "0.7.0"],
 ]) {
   test(`the shards of a sweep of ${version} are merged, and each run is preserved byte for byte [check]`, async (t) => {
     const { type, directory } = createCli(t);
@@ -155,6 +156,7 @@ for (const [version, names] of Object.entries({
   "0.5.0": [...commonFiles, "fuzz.json", "gsi-backlog.json", "quiet-router.json"],
   // 0.6.0 skipped a demonstration's control runs for another workload, but not for another setting.
   "0.6.0": [...commonFiles, "fuzz.json", "other-workload.json", "other-setting.json"],
+  "0.7.0": [...commonFiles, "fuzz.json", "other-setting.json", "changed-copy.json"],
 }))
   for (const name of names) {
     test(`a file of ${version} replays identically in any directory: ${name} [check]`, async (t) => {

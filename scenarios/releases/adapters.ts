@@ -119,7 +119,9 @@ const earlierSdkPresets = Object.fromEntries(
 
 // Each adapter extends that of the next release, so a new difference is added only to the newest.
 
-const release060: ReleaseAdapter = { ...current, adaptScenario: withEarlierBounds };
+const release070: ReleaseAdapter = current;
+
+const release060: ReleaseAdapter = { ...release070, adaptScenario: withEarlierBounds };
 
 const release050: ReleaseAdapter = {
   ...release060,
@@ -231,6 +233,7 @@ const adapters = new Map<string, ReleaseAdapter>([
   forRelease("0.4.0", release040),
   forRelease("0.5.0", release050),
   forRelease("0.6.0", release060),
+  forRelease("0.7.0", release070),
 ]);
 
 function forRelease(modelVersion: ModelVersion, adapter: ReleaseAdapter): [string, ReleaseAdapter] {

@@ -3,6 +3,7 @@
 import { closeSync, openSync, readdirSync, readFileSync, readSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import { isObject, tryParseJson } from "../../scenarios/inputs/parsing.ts";
+import { readText } from "./text-file.ts";
 
 /** Returns the relative URL of a file, for a link in a page in the folder `from`. */
 export const relativeUrl = (from: string, path: string): string =>
@@ -42,8 +43,17 @@ export function* walkFolders(folder: string, depth = maxDepth): Generator<string
  * file.
  */
 export function readQuorateJson(path: string): Readonly<Record<string, unknown>> | undefined {
-  const value = tryParseJson(tryReadFile(path) ?? "");
+  const value = tryParseJson(tryReadText(path) ?? "");
   return isObject(value) && value.tool === "quorate" ? value : undefined;
+}
+
+/** Accepts the encodings and line endings in which Git or an editor may have saved the file. */
+export function tryReadText(path: string): string | undefined {
+  try {
+    return readText(path);
+  } catch {
+    return undefined;
+  }
 }
 
 export function tryReadFile(path: string): string | undefined {

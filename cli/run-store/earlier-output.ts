@@ -7,7 +7,7 @@ import { basename, dirname, join } from "node:path";
 import { overviewNavigation, renderHeaderTag } from "../../reports/layout/page-header.ts";
 import { isObject, type JsonObject, tryParseJson } from "../../scenarios/inputs/parsing.ts";
 import { splitIntoLines } from "../../sim/parts/text/lines.ts";
-import { readFileStart, readQuorateJson, tryReadFile } from "../files/folders.ts";
+import { readFileStart, readQuorateJson, tryReadText } from "../files/folders.ts";
 import { readTextChunks } from "../files/text-file.ts";
 
 /** This file is written last, so its presence marks a complete run. */
@@ -34,19 +34,19 @@ type Recognizer = (path: string) => boolean;
 const startsWith =
   (pattern: RegExp): Recognizer =>
   (path) =>
-    pattern.test(readFileStart(path));
+    pattern.test(readFileStart(path).replace(/^\uFEFF/, ""));
 
 const contains =
   (...markers: readonly string[]): Recognizer =>
   (path) => {
-    const text = tryReadFile(path) ?? "";
+    const text = tryReadText(path) ?? "";
     return markers.some((marker) => text.includes(marker));
   };
 
 const isSummaryWith =
   (field: string): Recognizer =>
   (path) => {
-    const value = tryParseJson(tryReadFile(path) ?? "");
+    const value = tryParseJson(tryReadText(path) ?? "");
     return isObject(value) && field in value && "runs" in value;
   };
 
@@ -63,7 +63,7 @@ function isMatrixCell(path: string): boolean {
   const cells = isObject(matrix) && Array.isArray(matrix.cells) ? matrix.cells : [];
   const strip = (text: unknown) =>
     String(text).replaceAll(/^seed: \d+\n|^table: \{"file":"(?:[^"\\]|\\.)*"/gm, "");
-  const own = strip(tryReadFile(path));
+  const own = strip(tryReadText(path));
   return cells.some((cell) => isObject(cell) && strip(cell.text) === own);
 }
 
@@ -76,8 +76,7 @@ const siteNavigationTag = '<nav class="site-nav" aria-label="Site">';
 const recognizers: readonly (readonly [name: RegExp, Recognizer])[] = [
   [/^config\.json$/, (path) => Object(readQuorateJson(path) ?? { is: "other" }).is === undefined],
   [/^(report\.html|results\.json)$/, describesMarker],
-  // A run without requests has an empty history.
-  [/^history\.jsonl$/, startsWith(/^(\{"case":.*"index":|$)/)],
+  [/^history\.jsonl$/, startsWith(/^\{"case":.*"index":/)],
   [/^history\.txt$/, startsWith(/^# .*: time in s, /)],
   [/^trace\.jsonl$/, startsWith(/^\{"records":\d+,"shown":/)],
   [/^trace\.bin$/, startsWith(/^\{"tool":"quorate","cases":/)],
@@ -87,7 +86,7 @@ const recognizers: readonly (readonly [name: RegExp, Recognizer])[] = [
   [/^summary\.json$/, isSummaryWith("planned")],
   [/^timing\.json$/, isSummaryWith("seconds")],
   [/^sweep\.html$/, contains(renderHeaderTag("sweep").markup)],
-  [/^runs\.csv$/, startsWith(/^(scenario,.*,lowerBounds\b|$)/)],
+  [/^runs\.csv$/, startsWith(/^scenario,.*,lowerBounds\b/)],
   [/^parsed-table\.json$/, (path) => readSweepHeader(dirname(dirname(path)))?.matrix !== undefined],
   [/\.yaml$/, isMatrixCell],
   [/\.json$/, (path) => readQuorateJson(path)?.is === "scenario"],

@@ -1,12 +1,12 @@
 /**
  * Writes a command's files into an output folder, which may also hold the user's files and other
- * results. New files are staged in a hidden folder until they are complete. They overwrite only
- * unchanged output, and only unchanged files in the command's own record are removed.
+ * results. New files are staged in a hidden folder until they are complete. They replace only
+ * Quorate's output, and only files in the command's own record are removed. A file that has changed
+ * gets a backup first.
  */
 
 import {
   existsSync,
-  lstatSync,
   mkdirSync,
   readdirSync,
   realpathSync,
@@ -17,18 +17,24 @@ import {
 } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { countOf } from "../../sim/parts/text/number-text.ts";
+import { type Lock, lockFolder, withWriteLock } from "../files/folder-lock.ts";
 import { clearLeftovers, createTempPath } from "../files/temp-paths.ts";
 import { type FileChunks, moveOver, writeChunks } from "../files/write-file.ts";
 import { UsageError } from "../process/usage-error.ts";
 import type { Io } from "../terminal/io.ts";
-import { printable } from "../terminal/printable.ts";
-import { completionMarker, isEarlierOutput } from "./earlier-output.ts";
+import { completionMarker } from "./earlier-output.ts";
 import {
-  checkPageHash,
+  backUpFiles,
+  describeObstacle,
+  hasChanged,
+  receivesOutput,
+  writeNote,
+} from "./existing-files.ts";
+import {
   findOwners,
+  findWriters,
   hashFile,
   isInside,
-  listHashes,
   type OutputOwner,
   type OutputRecord,
   type RecordedFile,
@@ -61,37 +67,40 @@ export interface CommitOptions {
   readonly inputs?: readonly string[];
 }
 
-export const writeNote = (io: Io, text: string): void =>
-  io.err.write(`quorate: note: ${printable(text)}\n`);
-
-/** True if the path is free, or has a file that Quorate wrote and that has not changed since. */
-export function canOverwrite(path: string, records = readRecordsOf([path])): boolean {
-  const stats = lstatSync(path, { throwIfNoEntry: false });
-  if (stats === undefined) return true;
-  const isUnchangedPage = stats.isFile() ? checkPageHash(path) : undefined;
-  if (isUnchangedPage !== undefined) return isUnchangedPage;
-  if (listHashes(records, path).length > 0) return findOwners(path, records).length > 0;
-  return stats.isFile() && isEarlierOutput(path);
+/**
+ * Creates the folder and reserves it for a command that writes its result in several steps.
+ *
+ * @throws UsageError if another such command is using the folder
+ */
+export function reserveFolder(io: Io, { kind, root }: OutputOwner, lockName: string): Lock {
+  const lock = withFolderWriteError(io, root, () => {
+    mkdirSync(root, { recursive: true });
+    return lockFolder(root, lockName);
+  });
+  if ("release" in lock) return lock;
+  throw new UsageError(
+    `${displayPath(io, root)} is in use by another ${kind} (process ${lock.pid} on ${lock.host}): wait for it to finish, or choose another --out`,
+  );
 }
 
-/** @throws UsageError if writing the paths would destroy a file that the user wrote or edited */
+/** @throws UsageError if writing the paths would destroy a file that Quorate did not write */
 export function rejectFilesInTheWay(io: Io, owner: OutputOwner, paths: readonly string[]): void {
   const { kind, root } = owner;
   if (!existsSync(root)) return;
   const records = readRecordsOf(paths);
   const isBlocked = (folder: string) => existsSync(folder) && !isFolder(folder);
-  const [blocking, ...others] = withFolderWriteError(io, root, () => {
+  const writer = `a ${kind === "overview" ? "run" : kind}`;
+  const [first, ...others] = withFolderWriteError(io, root, () => {
     const files = listParents(root, paths).filter(isBlocked);
-    return files.length > 0 ? files : paths.filter((path) => !canOverwrite(path, records));
+    if (files.length > 0)
+      return files.map((path) => ({ path, problem: `was not written by ${writer}` }));
+    return paths
+      .map((path) => ({ path, problem: describeObstacle(io, path, writer, records) }))
+      .filter(({ problem }) => problem !== undefined);
   });
-  if (blocking === undefined) return;
-  const problem =
-    lstatSync(blocking).size === 0
-      ? "is empty, as when output is redirected to it"
-      : listHashes(records, blocking).length > 0
-        ? "has changed since Quorate wrote it"
-        : `was not written by a ${kind === "overview" ? "run" : kind}`;
-  const rest = others.map((path) => displayPath(io, path)).join(", ");
+  if (first === undefined) return;
+  const { path: blocking, problem } = first;
+  const rest = others.map(({ path }) => displayPath(io, path)).join(", ");
   throw new UsageError(
     `${displayPath(io, dirname(blocking))} contains ${basename(blocking)}, which ${problem}: expected a folder without that file${rest && `, and without ${rest}`}`,
   );
@@ -151,43 +160,78 @@ export function commitFiles(
     const written = readdirSync(tempFolder, { recursive: true, encoding: "utf8" })
       .filter((name) => statSync(join(tempFolder, name)).isFile())
       .map((name) => ({ path: join(folder, name), sha256: hashFile(join(tempFolder, name))! }));
-    const paths = new Set(written.map(({ path }) => path));
-    const earlier = readRecord(owner).files;
-    if (dirname(tempFolder) === folder || !createFolder(staged, options)) {
-      // The user may have saved a file while the command ran.
-      rejectFilesInTheWay(io, owner, [...paths]);
-      // If the process is killed now, the next command accepts both the old and the new files.
-      writeRecord(owner, [...earlier, ...written]);
-      moveFiles(staged, [...paths]);
-      for (const { kind } of takeOverFiles(owner, paths).filter((it) => it.kind !== owner.kind))
-        writeNote(io, `overwrote files of an earlier ${kind} in ${displayPath(io, folder)}`);
-    }
-    const others = earlier.filter(({ path }) => !paths.has(path));
-    removeReplaced(io, owner, others, options);
-    // An edited file stays in the record, so that no later command takes it for earlier output.
-    writeRecord(owner, [...others.filter(({ path }) => existsSync(path)), ...written]);
+    if (dirname(tempFolder) === folder || !createFolder(owner, staged, written, options))
+      withWriteLock(folder, () => replaceFiles(io, owner, staged, written, options));
     clearLeftovers(dirname(tempFolder));
   });
 }
 
-/** Renames the staged folder atomically. Returns false if another command has created it meanwhile. */
-function createFolder({ folder, tempFolder }: StagedFolder, options: CommitOptions): boolean {
+function replaceFiles(
+  io: Io,
+  owner: OutputOwner,
+  staged: StagedFolder,
+  written: readonly RecordedFile[],
+  options: CommitOptions,
+): void {
+  const paths = new Set(written.map(({ path }) => path));
+  // The user may have saved a file while the command ran.
+  rejectFilesInTheWay(io, owner, [...paths]);
+  const earlier = readRecord(owner).files;
+  const others = earlier.filter(({ path }) => !paths.has(path));
+  const outdated = listOutdated(io, owner, others, options);
+  const affected = [...paths, ...outdated];
+  const records = readRecordsOf(affected);
+  backUpFiles(
+    io,
+    affected.filter((path) => hasChanged(path, records)),
+  );
+  // If the process is killed now, the next command accepts both the old and the new files.
+  writeRecord(owner, [...earlier, ...written]);
+  moveFiles(staged, [...paths]);
+  for (const { kind } of takeOverFiles(owner, paths).filter((it) => it.kind !== owner.kind))
+    writeNote(io, `overwrote files of an earlier ${kind} in ${displayPath(io, staged.folder)}`);
+  removeOutdated(io, owner, outdated);
+  writeRecord(owner, [...others.filter(({ path }) => existsSync(path)), ...written]);
+}
+
+/**
+ * Renames the staged folder atomically, with its record in it, so this needs no lock. Returns false
+ * if another command has created the folder meanwhile.
+ */
+function createFolder(
+  owner: OutputOwner,
+  { folder, tempFolder }: StagedFolder,
+  written: readonly RecordedFile[],
+  options: CommitOptions,
+): boolean {
+  const toStaged = (file: RecordedFile) => ({
+    ...file,
+    path: join(tempFolder, relative(folder, file.path)),
+  });
+  if (folder === owner.root) writeRecord({ ...owner, root: tempFolder }, written.map(toStaged));
   try {
     renameSync(tempFolder, folder);
-    return true;
   } catch (error) {
     if (options.isExclusive || !isFolder(folder)) throw error;
     return false;
   }
+  // The run of an overview is recorded in the parent folder, which the overview has reserved.
+  if (folder !== owner.root) {
+    const others = readRecord(owner).files.filter(({ path }) => !isInside(folder, path));
+    writeRecord(owner, [...others, ...written]);
+  }
+  return true;
 }
 
 /** Records a file that was written in place, as the owner's. */
 export function recordFile(owner: OutputOwner, path: string): void {
-  const sha256 = hashFile(path);
-  if (sha256 === undefined) return;
-  const others = readRecord(owner).files.filter((file) => file.path !== path);
-  writeRecord(owner, [...others, { path, sha256 }]);
-  takeOverFiles(owner, new Set([path]));
+  withWriteLock(owner.root, () => {
+    const sha256 = hashFile(path);
+    if (sha256 === undefined) return;
+    const others = readRecord(owner).files.filter((file) => file.path !== path);
+    writeRecord(owner, [...others, { path, sha256 }]);
+    takeOverFiles(owner, new Set([path]));
+  });
 }
 
 /** The marker is absent while the folder has a mixture of two runs. */
@@ -224,17 +268,21 @@ function takeOverFiles(owner: OutputOwner, paths: ReadonlySet<string>): readonly
   return records;
 }
 
-function removeReplaced(
+/** Selects the earlier files that would otherwise look like a part of the new result. */
+function listOutdated(
   io: Io,
   owner: OutputOwner,
   earlier: readonly RecordedFile[],
   { replaces, inputs = [] }: CommitOptions,
-): void {
+): readonly string[] {
   const paths = [...new Set(earlier.map(({ path }) => path))].filter((path) => replaces?.(path));
   // An input, such as the cell of a matrix, may refer to the files beside it.
-  if (paths.some((path) => inputs.includes(path))) return;
+  if (paths.some((path) => inputs.includes(path))) return [];
   const records = readRecordsOf(paths);
-  const removed = paths.filter((path) => isRemovable(owner, path, records));
+  return paths.filter((path) => isRemovable(owner, path, records) && !receivesOutput(io, path));
+}
+
+function removeOutdated(io: Io, owner: OutputOwner, removed: readonly string[]): void {
   if (removed.length === 0) return;
   for (const path of removed) rmSync(path);
   for (const parent of listParents(owner.root, removed).toReversed()) removeIfEmpty(parent);
@@ -249,7 +297,9 @@ function removeReplaced(
  */
 function isRemovable(owner: OutputOwner, path: string, records: readonly OutputRecord[]): boolean {
   if (!isFolder(dirname(path))) return false;
-  const [nearest] = findOwners(path, records);
+  const [nearest] = hasChanged(path, records)
+    ? findWriters(path, records)
+    : findOwners(path, records);
   if (nearest === undefined || !isSameOwner(nearest, owner)) return false;
   return realpathSync(path) === join(realpathSync(owner.root), relative(owner.root, path));
 }

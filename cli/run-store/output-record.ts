@@ -9,6 +9,7 @@ import { dirname, join, relative, sep } from "node:path";
 import { isObject } from "../../scenarios/inputs/parsing.ts";
 import { readQuorateJson, tryReadFile } from "../files/folders.ts";
 import { replaceFile } from "../files/write-file.ts";
+import { isSystemError } from "../process/usage-error.ts";
 
 const outputKinds = ["run", "overview", "sweep", "matrix", "comparison", "site"] as const;
 
@@ -78,12 +79,17 @@ export function hashFile(path: string): string | undefined {
   if (!stats?.isFile()) return undefined;
   const hash = createHash("sha256");
   const buffer = Buffer.allocUnsafe(Math.min(stats.size + 1, 1 << 16));
-  const file = openSync(path, "r");
+  let file: number | undefined;
   try {
+    file = openSync(path, "r");
     for (let size = readSync(file, buffer); size > 0; size = readSync(file, buffer))
       hash.update(buffer.subarray(0, size));
+  } catch (error) {
+    // Another command is replacing the file.
+    if (isSystemError(error) && error.code === "ENOENT") return undefined;
+    throw error;
   } finally {
-    closeSync(file);
+    if (file !== undefined) closeSync(file);
   }
   return hash.digest("hex");
 }
@@ -101,11 +107,20 @@ export function checkPageHash(path: string): boolean | undefined {
   return start < 0 ? undefined : appendPageHash(text!.slice(0, start)) === text;
 }
 
+/** Lists the records that have the file with any content, the nearest first. */
+export const findWriters = (
+  path: string,
+  records = readRecordsOf([path]),
+): readonly OutputRecord[] =>
+  records
+    .filter((record) => listHashes([record], path).length > 0)
+    .sort((one, other) => other.root.length - one.root.length);
+
 /** Lists the records that have the file with its present content, the nearest first. */
 export function findOwners(path: string, records = readRecordsOf([path])): readonly OutputRecord[] {
-  if (listHashes(records, path).length === 0) return [];
-  const hash = hashFile(path);
-  return records
-    .filter((record) => hash !== undefined && listHashes([record], path).includes(hash))
-    .sort((one, other) => other.root.length - one.root.length);
+  const writers = findWriters(path, records);
+  const hash = writers.length > 0 ? hashFile(path) : undefined;
+  return writers.filter(
+    (record) => hash !== undefined && listHashes([record], path).includes(hash),
+  );
 }

@@ -6,13 +6,8 @@ import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
 import { relativeUrl, tryReadFile } from "../files/folders.ts";
 import type { Io } from "../terminal/io.ts";
 import { completionMarker, isOverviewPage } from "./earlier-output.ts";
-import {
-  canOverwrite,
-  commitFiles,
-  rejectFilesInTheWay,
-  type StagedFolder,
-  writeNote,
-} from "./output-folder.ts";
+import { canReplace, writeNote } from "./existing-files.ts";
+import { commitFiles, rejectFilesInTheWay, type StagedFolder } from "./output-folder.ts";
 import { findOwners, isInside, listHashes, type OutputOwner } from "./output-record.ts";
 import { chooseFolder, displayPath } from "./store.ts";
 
@@ -57,7 +52,7 @@ export function commitRunFolder(
   if (!isReplacement) return;
   const kept = eventFileNames.filter((name) => {
     const path = join(folder, name);
-    return isFromAnotherRun(path) && canOverwrite(path);
+    return isFromAnotherRun(path) && canReplace(io, path);
   });
   if (kept.length > 0)
     writeNote(io, `${displayPath(io, folder)} still has ${joinWithAnd(kept)} of an earlier run`);

@@ -1,12 +1,11 @@
 /** `--report FILE.html` writes a command's page alone, instead of a folder. */
 
-import { lstatSync, mkdirSync } from "node:fs";
+import { mkdirSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { replaceFile } from "../files/write-file.ts";
 import { UsageError } from "../process/usage-error.ts";
 import type { Io } from "../terminal/io.ts";
-import { canOverwrite } from "./output-folder.ts";
-import { appendPageHash, checkPageHash, listHashes, readRecordsOf } from "./output-record.ts";
+import { describeObstacle, replaceOutputFile } from "./existing-files.ts";
+import { appendPageHash } from "./output-record.ts";
 import { checkFolder, displayPath, withFolderWriteError } from "./store.ts";
 
 export interface PageFlag {
@@ -27,20 +26,9 @@ export function choosePage(io: Io, { page }: PageFlag): string | undefined {
     );
   const path = resolve(io.directory, page);
   checkFolder(io, dirname(path));
-  const problem = withFolderWriteError(io, path, () => describeObstacle(path));
+  const problem = withFolderWriteError(io, path, () => describeObstacle(io, path, "--report"));
   if (problem === undefined) return path;
-  throw new UsageError(
-    `${displayPath(io, path)} ${problem}: remove it, or choose another name for --report`,
-  );
-}
-
-function describeObstacle(path: string): string | undefined {
-  if (canOverwrite(path)) return undefined;
-  const stats = lstatSync(path);
-  if (!stats.isFile()) return `is a ${stats.isDirectory() ? "folder" : "link or device"}`;
-  if (stats.size === 0) return "is empty, as when output is redirected to it";
-  const isEdited = checkPageHash(path) === false || listHashes(readRecordsOf([path]), path).length;
-  return isEdited ? "has changed since Quorate wrote it" : "was not written by --report";
+  throw new UsageError(`${displayPath(io, path)} ${problem}: choose another name for --report`);
 }
 
 /** @param path from `choosePage` */
@@ -49,6 +37,6 @@ export function writePage(io: Io, path: string, html: string): void {
   choosePage(io, { page: path });
   withFolderWriteError(io, path, () => {
     mkdirSync(dirname(path), { recursive: true });
-    replaceFile(path, [appendPageHash(html)]);
+    replaceOutputFile(io, path, [appendPageHash(html)]);
   });
 }

@@ -41,6 +41,8 @@ export interface Screen {
   readonly isTerminal: boolean;
   /** The width in characters, or undefined if it is unknown. */
   readonly columns: number | undefined;
+  /** The file descriptor, if this is a stream of the process. */
+  readonly descriptor?: number;
 }
 
 /** Discards standard output. Warnings and progress still reach standard error. */

@@ -20,6 +20,7 @@ export function createScreen(stream: {
     },
     isTerminal: stream.isTTY === true,
     columns: stream.columns,
+    descriptor: stream.fd,
   };
 }
 

@@ -9,9 +9,9 @@ import { porcupine } from "../../../properties/export/porcupine.ts";
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { heldByReader, scratchFile } from "../../files/scratch-file.ts";
-import { replaceFile } from "../../files/write-file.ts";
 import { exitCode } from "../../process/exit-code.ts";
 import { describeSystemError, UsageError } from "../../process/usage-error.ts";
+import { replaceOutputFile } from "../../run-store/existing-files.ts";
 import { displayPath } from "../../run-store/store.ts";
 import type { Io } from "../../terminal/io.ts";
 import { printable } from "../../terminal/printable.ts";
@@ -107,7 +107,7 @@ function createExport(io: Io, path: string, flags: Flags): ExportContent {
 function writeExport(io: Io, out: string, lines: Iterable<string>): string {
   const file = resolve(io.directory, out);
   try {
-    replaceFile(file, lines);
+    replaceOutputFile(io, file, lines);
   } catch (error) {
     throw new UsageError(`cannot write ${displayPath(io, file)}: ${describeSystemError(error)}`);
   }

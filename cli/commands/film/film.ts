@@ -17,7 +17,6 @@ import { findScenario } from "../../catalog/catalog.ts";
 import { type SystemFlag, withSystemSuffix } from "../../catalog/system-suffix.ts";
 import { toFileNamePart } from "../../catalog/user-scenario/path.ts";
 import { scratchFile } from "../../files/scratch-file.ts";
-import { replaceFile } from "../../files/write-file.ts";
 import type { FaultFlags } from "../../options/fault-flags.ts";
 import { seedHelp } from "../../options/seed.ts";
 import { collect, parseChanges } from "../../options/settings.ts";
@@ -26,6 +25,8 @@ import { type LoadFlags, withLoadFlags } from "../../options/workload/load-flags
 import { exitCode } from "../../process/exit-code.ts";
 import { OwnCrash } from "../../process/own-crash.ts";
 import { UsageError } from "../../process/usage-error.ts";
+import { replaceOutputFile } from "../../run-store/existing-files.ts";
+import { appendPageHash } from "../../run-store/output-record.ts";
 import { displayPath } from "../../run-store/store.ts";
 import { listInputPaths } from "../../run-store/stored-inputs.ts";
 import type { Io } from "../../terminal/io.ts";
@@ -91,7 +92,8 @@ export const filmCommand: CommandFactory = (io, done) =>
       const file = resolve(io.directory, flags.out ?? `${stem}-film.html`);
       const paths = listInputPaths(scenario, stored?.run ?? {});
       const result = shortenPaths(output.recording.result, io.directory, paths);
-      replaceFile(file, [renderAnimationPage({ ...output.recording, result }, chosen)]);
+      const html = renderAnimationPage({ ...output.recording, result }, chosen);
+      replaceOutputFile(io, file, [appendPageHash(html)]);
       const { title, steps } = chosen.animation;
       const lines = [
         title +

@@ -2,10 +2,10 @@ import { existsSync, mkdirSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
 import { countText } from "../../../sim/parts/text/number-text.ts";
-import { replaceFile } from "../../files/write-file.ts";
 import { describeSystemError, UsageError } from "../../process/usage-error.ts";
 import { isEarlierOutput } from "../../run-store/earlier-output.ts";
-import { recordFile, writeNote } from "../../run-store/output-folder.ts";
+import { replaceOutputFile, writeNote } from "../../run-store/existing-files.ts";
+import { recordFile } from "../../run-store/output-folder.ts";
 import { displayPath } from "../../run-store/store.ts";
 import type { Io } from "../../terminal/io.ts";
 import { printableJson } from "../../terminal/printable.ts";
@@ -95,9 +95,9 @@ export const mergeCommand: CommandFactory = (io, done) =>
 function writeMerged(io: Io, path: string, merged: SweepResults): void {
   const folder = dirname(path);
   mkdirSync(folder, { recursive: true });
-  replaceFile(path, formatResults(merged));
+  replaceOutputFile(io, path, formatResults(merged));
   if (basename(path) !== "results.jsonl") return;
-  // The next sweep in this folder may overwrite the file, unless the user has edited it.
+  // The next sweep in this folder needs the hash to tell whether the file has changed.
   recordFile(toOwner(folder, merged.head), path);
   const outdated = ["sweep.html", "runs.csv", "summary.json", "timing.json"].filter(
     (name) => existsSync(join(folder, name)) && isEarlierOutput(join(folder, name)),

@@ -7,10 +7,11 @@ import { missesTargets } from "../../../properties/capacity/capacity-verdict.ts"
 import { hasTargets } from "../../../properties/results/capacity-result.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { isDataFile } from "../../catalog/user-scenario/path.ts";
-import { replaceFile } from "../../files/write-file.ts";
 import { getLoadOptions } from "../../options/parameter-flag.ts";
 import { type ExitCode, exitCode } from "../../process/exit-code.ts";
 import { UsageError } from "../../process/usage-error.ts";
+import { replaceOutputFile } from "../../run-store/existing-files.ts";
+import { appendPageHash } from "../../run-store/output-record.ts";
 import { checkFolder, displayPath, withFolderWriteError } from "../../run-store/store.ts";
 import type { Io } from "../../terminal/io.ts";
 import { printableJson } from "../../terminal/printable.ts";
@@ -67,7 +68,7 @@ async function planAndPrint(io: Io, file: string | undefined, flags: PlanFlags):
     const html = renderPlan(...shortenPaths(content, io.directory, paths));
     withFolderWriteError(io, dirname(page), () => {
       mkdirSync(dirname(page), { recursive: true });
-      replaceFile(page, [html]);
+      replaceOutputFile(io, page, [appendPageHash(html)]);
     });
   }
   const report = page === undefined ? undefined : displayPath(io, page);

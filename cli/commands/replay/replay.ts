@@ -6,7 +6,8 @@ import { tryReadFile } from "../../files/folders.ts";
 import { type ExitCode, exitCode } from "../../process/exit-code.ts";
 import { UsageError } from "../../process/usage-error.ts";
 import { createEventArtifacts } from "../../run-store/artifacts.ts";
-import { canOverwrite, writeOutput } from "../../run-store/output-folder.ts";
+import { canReplace, hasChanged } from "../../run-store/existing-files.ts";
+import { writeOutput } from "../../run-store/output-folder.ts";
 import { findOwners } from "../../run-store/output-record.ts";
 import { type ParsedRunFile, parseRunFile } from "../../run-store/run-file.ts";
 import { isFromAnotherRun } from "../../run-store/run-folder.ts";
@@ -115,13 +116,14 @@ function writeMissingFiles(io: Io, runFile: string, { output }: Rerun): void {
   const [owner = { kind: "run" as const, root: folder }] = findOwners(runFile);
   const isMissing = (path: string): boolean =>
     !existsSync(path) ||
-    (findOwners(runFile).length > 0 && isFromAnotherRun(path) && canOverwrite(path));
+    (findOwners(runFile).length > 0 && isFromAnotherRun(path) && canReplace(io, path));
   const files = createEventArtifacts(output.recording, output.traces, false).filter(({ name }) =>
     isMissing(join(folder, name)),
   );
   // The report is edited, not rendered again, because a replay has no bill or minimal run.
   const report = join(folder, "report.html");
-  const page = canOverwrite(report) ? tryReadFile(report) : undefined;
+  // A changed report stays as it is, or the record would take its changes for Quorate's own.
+  const page = canReplace(io, report) && !hasChanged(report) ? tryReadFile(report) : undefined;
   const updated = page && linkEventFiles(page);
   const pages = updated && updated !== page ? [{ name: "report.html", contents: [updated] }] : [];
   writeOutput(io, owner, [...files, ...pages], {}, folder);

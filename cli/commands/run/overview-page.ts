@@ -11,8 +11,9 @@ import { readCatalogText } from "../../catalog/catalog.ts";
 import { readBuiltIndex } from "../../catalog/listed-scenario.ts";
 import { isFile } from "../../catalog/user-scenario/path.ts";
 import { isOverviewPlayground } from "../../run-store/earlier-output.ts";
-import { canOverwrite, type StagedFolder, writeOutput } from "../../run-store/output-folder.ts";
-import { isInside, type OutputOwner } from "../../run-store/output-record.ts";
+import { describeObstacle, isEmptyFile } from "../../run-store/existing-files.ts";
+import { type StagedFolder, writeOutput } from "../../run-store/output-folder.ts";
+import { findWriters, isInside, type OutputOwner } from "../../run-store/output-record.ts";
 import { writePage } from "../../run-store/single-page.ts";
 import { displayPath } from "../../run-store/store.ts";
 import { listInputPaths } from "../../run-store/stored-inputs.ts";
@@ -86,8 +87,14 @@ function renderPlayground(io: Io, folder: string): string | undefined {
   const path = join(folder, "playground.html");
   const worker = readWorkerBundle();
   if (worker === undefined) return undefined;
-  if (existsSync(path) && !(isOverviewPlayground(path) && canOverwrite(path))) {
-    const reason = isOverviewPlayground(path) ? "was edited" : "was not written by a run";
+  // A site's playground has the same name, and the site's pages need it.
+  const isAvailable =
+    !existsSync(path) ||
+    isEmptyFile(path) ||
+    isOverviewPlayground(path) ||
+    findWriters(path)[0]?.kind === "overview";
+  const reason = isAvailable ? describeObstacle(io, path, "a run") : "was not written by a run";
+  if (reason !== undefined) {
     io.err.write(
       `quorate: warning: the overview has no playground, because ${printable(displayPath(io, path))} ${reason}\n`,
     );

@@ -14,6 +14,7 @@ import {
   discardFiles,
   rejectFilesInTheWay,
   removeIfEmpty,
+  reserveFolder,
 } from "../../run-store/output-folder.ts";
 import { formatRunOptions, replayCommand } from "../../run-store/replay-command.ts";
 import { noteOutdatedOverview } from "../../run-store/run-folder.ts";
@@ -35,6 +36,26 @@ export async function runOverview(io: Io, requests: readonly RunRequest[]): Prom
   const { flags } = requests[0]!;
   const singlePage = choosePage(io, flags);
   const files = flags.report && !singlePage ? chooseOverviewFiles(io, requests) : undefined;
+  // The runs are stored one by one, so two overviews in one folder would mix them.
+  const lock =
+    files && flags.out !== undefined
+      ? reserveFolder(io, files, ".quorate-overview.lock")
+      : undefined;
+  try {
+    return await runAndReport(io, requests, files, singlePage);
+  } finally {
+    lock?.release();
+    if (files?.isNew) removeIfEmpty(files.root);
+  }
+}
+
+async function runAndReport(
+  io: Io,
+  requests: readonly RunRequest[],
+  files: OverviewFiles | undefined,
+  singlePage: string | undefined,
+): Promise<ExitCode> {
+  const { flags } = requests[0]!;
   const runs = await runAndPrint(io, requests, files);
   const results = runs.map(({ result }) => result);
   const isInterrupted = runs.length < requests.length;
@@ -109,16 +130,11 @@ function commitScenario(io: Io, request: RunRequest, files: OverviewFiles, index
   commitRun(io, staged, { ...request, flags: { ...flags, out: staged.folder } }, files);
 }
 
-function discardUnfinished(
-  io: Io,
-  { root, isNew, folders }: OverviewFiles,
-  finished: number,
-): void {
+function discardUnfinished(io: Io, { root, folders }: OverviewFiles, finished: number): void {
   for (const staged of folders.slice(finished)) {
     discardFiles(staged);
     removeIfEmpty(staged.folder);
   }
-  if (isNew) removeIfEmpty(root);
   noteOutdatedOverview(
     io,
     root,

@@ -10,6 +10,7 @@ import { describeLateHeal } from "../../../sim/faults/heal.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import { parseJson } from "../../files/file-schemas.ts";
+import { type Lock, lockFolder } from "../../files/folder-lock.ts";
 import { readText } from "../../files/text-file.ts";
 import { calmOption, lagOption, lenientOption } from "../../options/consistency-flags.ts";
 import { readFaultFlags } from "../../options/fault-flags.ts";
@@ -22,7 +23,6 @@ import { describeSystemError, toUsageError, UsageError } from "../../process/usa
 import type { Io } from "../../terminal/io.ts";
 import { printable } from "../../terminal/printable.ts";
 import { type CommandFactory, createCommand } from "../command.ts";
-import { type Lock, lockFolder } from "../sweep/folder-lock.ts";
 
 interface Flags {
   readonly port: string;

@@ -20,9 +20,9 @@ import { describeFault } from "../../../sim/faults/schedule.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { toFileNamePart } from "../../catalog/user-scenario/path.ts";
 import { assertFileWritable } from "../../files/check-writable.ts";
-import { replaceFile } from "../../files/write-file.ts";
 import { describeSystemError, UsageError } from "../../process/usage-error.ts";
 import { readVersion } from "../../process/version.ts";
+import { replaceOutputFile } from "../../run-store/existing-files.ts";
 import { displayPath } from "../../run-store/store.ts";
 import type { StoredInputs } from "../../run-store/stored-inputs.ts";
 import type { UserTable } from "../../tables/stored-table.ts";
@@ -173,7 +173,7 @@ export const scenarioFileName = ({ scenario, seed, case: inCase, breaks }: Scena
 export const writeScenarioFile = (io: Io, path: string, file: ScenarioFile): void =>
   withWriteError(io, path, () => {
     mkdirSync(dirname(path), { recursive: true });
-    replaceFile(path, [formatScenarioFile(file)]);
+    replaceOutputFile(io, path, [formatScenarioFile(file)]);
   });
 
 /** @throws UsageError if the path is not writable */

@@ -4,8 +4,9 @@ import { shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
 import { renderStoredPage, storedPageMarker } from "../../../reports/stored/stored-page.ts";
 import type { StoredEntry } from "../../../reports/stored/stored-view.ts";
 import { tryReadFile } from "../../files/folders.ts";
-import { replaceFile } from "../../files/write-file.ts";
 import { UsageError } from "../../process/usage-error.ts";
+import { canReplace, isEmptyFile, replaceOutputFile } from "../../run-store/existing-files.ts";
+import { appendPageHash } from "../../run-store/output-record.ts";
 import { displayPath, withFolderWriteError } from "../../run-store/store.ts";
 import type { Io } from "../../terminal/io.ts";
 import { listStoredEntries } from "./entries.ts";
@@ -20,7 +21,8 @@ const listFile = "index.html";
  */
 export function writeStoreIndex(io: Io, folder: string): readonly StoredEntry[] {
   const path = join(folder, listFile);
-  if (existsSync(path) && !isGeneratedIndex(path)) {
+  const isFree = !existsSync(path) || (isEmptyFile(path) && canReplace(io, path));
+  if (!isFree && !isGeneratedIndex(path)) {
     throw new UsageError(
       `cannot overwrite ${displayPath(io, path)}, because Quorate did not write it: expected a folder without an ${listFile}`,
     );
@@ -37,7 +39,7 @@ export function writeStoreIndex(io: Io, folder: string): readonly StoredEntry[] 
       ...entries.flatMap(({ paths = [] }) => paths),
     ]),
   );
-  withFolderWriteError(io, folder, () => replaceFile(path, [page]));
+  withFolderWriteError(io, folder, () => replaceOutputFile(io, path, [appendPageHash(page)]));
   return entries;
 }
 

@@ -1,7 +1,8 @@
 import { join } from "node:path";
 import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import { untilInterrupted } from "../../process/interruption.ts";
-import { canOverwrite, writeOutput } from "../../run-store/output-folder.ts";
+import { canReplace } from "../../run-store/existing-files.ts";
+import { writeOutput } from "../../run-store/output-folder.ts";
 import { recordOwnCode } from "../../run-store/own-code.ts";
 import type { Io } from "../../terminal/io.ts";
 import { createProgress } from "../../terminal/progress.ts";
@@ -49,7 +50,7 @@ export async function shrinkGroups(
     const shrinking = workers.shrink({ scenario: group.scenario, variant, failure });
     const file = await untilInterrupted(shrinking, interruption);
     if (file === undefined) continue;
-    const name = chooseName(folder, scenarioFileName(file));
+    const name = chooseName(io, folder, scenarioFileName(file));
     writeOutput(io, toOwner(folder, plan), [{ name, contents: [formatScenarioFile(file)] }]);
     const path = join(folder, name);
     recordOwnCode(io, file.scenario, path);
@@ -60,9 +61,9 @@ export async function shrinkGroups(
 }
 
 /** The name is known only after the search, so a user's file of that name cannot be rejected earlier. */
-function chooseName(folder: string, name: string): string {
+function chooseName(io: Io, folder: string, name: string): string {
   let candidate = name;
-  for (let count = 2; !canOverwrite(join(folder, candidate)); count += 1)
+  for (let count = 2; !canReplace(io, join(folder, candidate)); count += 1)
     candidate = name.replace(/\.json$/, `-${count}.json`);
   return candidate;
 }

@@ -5,8 +5,8 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { join } from "node:path";
 import test from "ava";
 import { createTestCli } from "../../commands.test-helper.ts";
+import { lockFolder } from "../../files/folder-lock.ts";
 import { currentProcess } from "../../files/temp-paths.ts";
-import { lockFolder } from "./folder-lock.ts";
 
 const words = ["sweep", "all-well", "--seeds", "1..2", "--jobs", "1", "--quiet", "--out", "mine"];
 const files = ["results.jsonl", "runs.csv", "summary.json", "sweep.html", "timing.json"];
@@ -45,7 +45,7 @@ test("unrelated files are kept, and an earlier sweep is replaced", async (t) => 
 test("only one sweep can use a folder at a time", async (t) => {
   const { type, directory } = createTestCli(t);
   mkdirSync(join(directory, "mine"));
-  const lock = await lockFolder(join(directory, "mine"));
+  const lock = lockFolder(join(directory, "mine"), "sweep.lock");
   if (!("release" in lock)) return t.fail("the new folder is already locked");
   const { code, err } = await type(...words);
   t.is(code, 254);

@@ -3,20 +3,21 @@
  * holds a journal of completed runs. Afterward, it holds the results and the summary.
  */
 
-import { existsSync, mkdirSync, readdirSync, statSync } from "node:fs";
+import { existsSync, readdirSync, statSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import type { Study } from "../../../properties/results/study-result.ts";
 import { formatRunsCsv } from "../../../reports/study/runs-csv.ts";
 import { filePath, isDataFile, isFile, toFileNamePart } from "../../catalog/user-scenario/path.ts";
+import { isLockFile } from "../../files/folder-lock.ts";
 import { listSubfolders, readQuorateJson, relativeUrl, tryReadFile } from "../../files/folders.ts";
 import { clearLeftovers } from "../../files/temp-paths.ts";
 import { UsageError } from "../../process/usage-error.ts";
 import { readSweepHeader } from "../../run-store/earlier-output.ts";
+import { describeObstacle, writeNote } from "../../run-store/existing-files.ts";
 import {
-  canOverwrite,
   type OutputFile,
   rejectFilesInTheWay,
-  writeNote,
+  reserveFolder,
   writeOutput,
 } from "../../run-store/output-folder.ts";
 import type { OutputOwner } from "../../run-store/output-record.ts";
@@ -30,7 +31,6 @@ import { listInputPaths } from "../../run-store/stored-inputs.ts";
 import type { Io } from "../../terminal/io.ts";
 import { printable } from "../../terminal/printable.ts";
 import { isScenarioFile, parseScenarioFile } from "../shrink/read-scenario-file.ts";
-import { isLockFile, lockFolder } from "./folder-lock.ts";
 import { isJournal, type Journal, openJournal } from "./journal.ts";
 import { createCellFiles, listCellNames, nameCasesByColumn } from "./matrix-output.ts";
 import { planName, type SweepPlan } from "./plan.ts";
@@ -87,18 +87,8 @@ export async function openSweepFolder(
     rejectFilesInTheWay(io, toOwner(path, plan), paths);
     notePageInFolder(io, path, page, inputs?.isCampaign);
   }
-  withFolderWriteError(io, path, () => mkdirSync(path, { recursive: true }));
   clearLeftovers(path);
-  const lock = await lockFolder(path).catch((error: unknown) =>
-    withFolderWriteError(io, path, () => {
-      throw error;
-    }),
-  );
-  if ("pid" in lock) {
-    throw new UsageError(
-      `${name} is in use by another sweep (process ${lock.pid} on ${lock.host}): wait for it to finish, or choose another --out`,
-    );
-  }
+  const lock = reserveFolder(io, { kind: "sweep", root: path }, fileNames.lock);
   try {
     const head = JSON.stringify({
       ...createResultsHeader(plan, requested),
@@ -201,7 +191,7 @@ export const isSweepFolder = (path: string): boolean => existsSync(join(path, fi
 /**
  * Writes `sweep.html`, `runs.csv` and the cells of a matrix from the folder's contents.
  *
- * @throws UsageError if the results are invalid, or if the user wrote or edited the page or a cell
+ * @throws UsageError if the results are invalid, or if the user wrote the page or a cell
  */
 export function writeDerivedFiles(io: Io, path: string): void {
   const file = join(path, fileNames.results);
@@ -268,11 +258,10 @@ function createPage(
 /** Earlier versions wrote no `runs.csv`, so their folders may have a user's file of that name. */
 function createRunsFile(io: Io, folder: string, study: Study): readonly OutputFile[] {
   const file = join(folder, fileNames.runs);
-  if (canOverwrite(file)) return [{ name: fileNames.runs, contents: formatRunsCsv(study) }];
+  const problem = describeObstacle(io, file, "a study");
+  if (problem === undefined) return [{ name: fileNames.runs, contents: formatRunsCsv(study) }];
   const name = printable(displayPath(io, file));
-  io.err.write(
-    `quorate: warning: ${name} was not written by a study, or was edited, so it is kept\n`,
-  );
+  io.err.write(`quorate: warning: ${name} ${problem}, so it is kept\n`);
   return [];
 }
 

@@ -1,0 +1,114 @@
+/** Decides what happens to a file that exists where a command writes, and makes its backup. */
+
+import { constants, copyFileSync, fstatSync, lstatSync, renameSync, rmSync } from "node:fs";
+import { dirname } from "node:path";
+import { countOf } from "../../sim/parts/text/number-text.ts";
+import { withWriteLock } from "../files/folder-lock.ts";
+import { createTempPath } from "../files/temp-paths.ts";
+import { type FileChunks, replaceFile } from "../files/write-file.ts";
+import type { Io } from "../terminal/io.ts";
+import { printable } from "../terminal/printable.ts";
+import { isEarlierOutput } from "./earlier-output.ts";
+import { checkPageHash, findOwners, hashFile, listHashes, readRecordsOf } from "./output-record.ts";
+import { displayPath } from "./store.ts";
+
+export const writeNote = (io: Io, text: string): void =>
+  io.err.write(`quorate: note: ${printable(text)}\n`);
+
+/** True if the command's standard output or standard error is redirected to the file. */
+export function receivesOutput(io: Io, path: string): boolean {
+  const file = lstatSync(path, { bigint: true, throwIfNoEntry: false });
+  return [io.out, io.err].some(({ descriptor }) => {
+    if (file === undefined || descriptor === undefined) return false;
+    const { dev, ino } = fstatSync(descriptor, { bigint: true });
+    return dev === file.dev && ino === file.ino;
+  });
+}
+
+export const isEmptyFile = (path: string): boolean => {
+  const stats = lstatSync(path, { throwIfNoEntry: false });
+  return stats?.isFile() === true && stats.size === 0;
+};
+
+/**
+ * Says why a command must not write to the path, in words that follow its name. Returns undefined if
+ * the path is free, or has an empty file or one that Quorate wrote, even if that has changed.
+ *
+ * @param writer completes "was not written by"
+ */
+export function describeObstacle(
+  io: Io,
+  path: string,
+  writer = "Quorate",
+  records = readRecordsOf([path]),
+): string | undefined {
+  const stats = lstatSync(path, { throwIfNoEntry: false });
+  if (stats === undefined) return undefined;
+  if (!stats.isFile()) return `is a ${stats.isDirectory() ? "folder" : "link or device"}`;
+  if (receivesOutput(io, path)) return "receives this command's redirected output";
+  if (stats.size === 0 || listHashes(records, path).length > 0) return undefined;
+  if (checkPageHash(path) !== undefined || isEarlierOutput(path)) return undefined;
+  // Another command may have recorded and written the file since the records were read.
+  if (listHashes(readRecordsOf([path]), path).length > 0) return undefined;
+  return `was not written by ${writer}`;
+}
+
+export const canReplace = (io: Io, path: string): boolean =>
+  describeObstacle(io, path) === undefined;
+
+/** True if Quorate wrote the file, and it now has other content that replacing it would lose. */
+export function hasChanged(path: string, records = readRecordsOf([path])): boolean {
+  const stats = lstatSync(path, { throwIfNoEntry: false });
+  if (!stats?.isFile() || stats.size === 0 || findOwners(path, records).length > 0) return false;
+  const isUnchangedPage = checkPageHash(path);
+  return isUnchangedPage === undefined ? listHashes(records, path).length > 0 : !isUnchangedPage;
+}
+
+/**
+ * Copies the files to numbered backups, with one note. The originals stay until the caller, which
+ * holds the write lock, replaces them, so a failure leaves the earlier result whole.
+ */
+export function backUpFiles(io: Io, paths: readonly string[]): void {
+  const [backup] = paths.map((path) => displayPath(io, backUpFile(path)));
+  if (backup === undefined) return;
+  writeNote(
+    io,
+    paths.length === 1
+      ? `${displayPath(io, paths[0]!)} has changed since Quorate wrote it, and is kept as ${backup}`
+      : `${countOf(paths.length, "file")} have changed since Quorate wrote them, and are kept as backups such as ${backup}`,
+  );
+}
+
+/**
+ * The extension hides a backup from formatters and from patterns such as `cells/*.yaml`. An equal
+ * backup is reused, so that a formatter that follows every run adds no more.
+ */
+function backUpFile(path: string): string {
+  const hash = hashFile(path);
+  for (let number = 1; ; number += 1) {
+    const backup = `${path}.${number}.bak`;
+    if (lstatSync(backup, { throwIfNoEntry: false }) === undefined) copyAtomically(path, backup);
+    else if (hashFile(backup) !== hash) continue;
+    return backup;
+  }
+}
+
+function copyAtomically(source: string, target: string): void {
+  const tempPath = createTempPath(dirname(target));
+  try {
+    copyFileSync(source, tempPath, constants.COPYFILE_FICLONE);
+    renameSync(tempPath, target);
+  } finally {
+    rmSync(tempPath, { force: true });
+  }
+}
+
+/** Like `replaceFile`, but first makes a backup of output that has changed. */
+export function replaceOutputFile(io: Io, path: string, chunks: FileChunks): void {
+  // One rename needs no lock, and the folder of a device would not allow one.
+  if (!hasChanged(path)) return replaceFile(path, chunks);
+  withWriteLock(dirname(path), () => {
+    if (hasChanged(path)) backUpFiles(io, [path]);
+    replaceFile(path, chunks);
+  });
+}

@@ -107,16 +107,15 @@ test("an overview leaves dated runs, and the user's files in them", async (t) =>
   t.like(readAll(), before);
 });
 
-test("output that was redirected over a run's file stays", async (t) => {
+test("output that was redirected over a run's file is kept", async (t) => {
   const { type, write, read } = createFolder(t);
   await type(run);
   write("o/results.json", "");
   const { out } = await type(`${sweep} --json`);
   t.is(read("o/results.json"), "");
-  t.regex((await type(run)).err, /results\.json, which is empty, as when output is redirected/);
   write("o/results.json", out);
-  t.is((await type(run)).code, 254);
-  t.is(read("o/results.json"), out);
+  t.is((await type(run)).code, 0);
+  t.is(read("o/results.json.1.bak"), out);
 });
 
 for (const [line, name] of [
@@ -131,22 +130,20 @@ for (const [line, name] of [
   [site, "index.html"],
   [site, "docs/tutorial.html"],
 ] as const) {
-  test(`${line} rejects a ${name} that the user wrote or edited, before any work`, async (t) => {
+  test(`${line} backs up an edited ${name}, and rejects the user's before any work`, async (t) => {
     const { type, write, read, readAll } = createFolder(t);
-    await type(line);
-    write(`o/${name}`, `${read(`o/${name}`)}\n`);
+    const { code } = await type(line);
+    const text = read(`o/${name}`);
+    write(`o/${name}`, `${text}\n`);
+    const repeated = await type(line);
+    t.is(repeated.code, code);
+    t.true(repeated.err.includes(`is kept as o/${name}.1.bak`));
+    t.deepEqual([read(`o/${name}`), read(`o/${name}.1.bak`)], [text, `${text}\n`]);
     write(`other/${name}`, "mine");
-    for (const [out, reason] of [
-      ["o", /has changed since Quorate wrote it/],
-      ["other", /was not written by a/],
-    ] as const) {
-      const before = readAll(out);
-      const result = await type(line, out);
-      t.like(result, { code: 254, out: "" });
-      t.regex(result.err, reason);
-      t.true(result.err.includes(name.replace(/.*\//, "")));
-      t.deepEqual(readAll(out), before);
-    }
+    const rejected = await type(line, "other");
+    t.like(rejected, { code: 254, out: "" });
+    t.true(rejected.err.includes(`${name.replace(/.*\//, "")}, which was not written by a`));
+    t.deepEqual(readAll("other"), { [name]: "mine" });
   });
 }
 
@@ -159,14 +156,14 @@ test("a handwritten file beside a run without a record is rejected", async (t) =
   t.is((await type(reportOnly)).code, 0);
 });
 
-test("an edited file stays when its command no longer writes it, and stays protected", async (t) => {
-  const { type, write, read } = createFolder(t);
+test("an edited file becomes a backup when its command no longer writes it", async (t) => {
+  const { type, has, write, read } = createFolder(t);
   await type(run);
   const edited = `${read("o/history.txt")}# my note\n`;
   write("o/history.txt", edited);
   t.is((await type(reportOnly)).code, 0);
-  t.is((await type(run)).code, 254);
-  t.is(read("o/history.txt"), edited);
+  t.false(has("o/history.txt"));
+  t.is(read("o/history.txt.1.bak"), edited);
 });
 
 test("a file that is saved during a sweep is kept, and the sweep can resume", async (t) => {
@@ -327,15 +324,19 @@ test("a shrunk scenario stays, but the next sweep's page does not link to it", a
   t.false(read("o/sweep.html").includes(shrunk));
 });
 
-test("an edited shrunk scenario stays, and the new one gets another name", async (t) => {
-  const { type, list, read, write } = createFolder(t);
+test("an edited shrunk scenario gets a backup, and the user's file keeps its name", async (t) => {
+  const { type, list, read, write, removeRecords } = createFolder(t);
   const line = `${sweep} --bug ack-before-quorum`;
   await type(line);
   const shrunk = `o/${list().find((name) => name.startsWith("all-well-1-"))}`;
   const text = read(shrunk);
   write(shrunk, `${text}\n`);
   await type(line);
-  t.deepEqual([read(shrunk), read(shrunk.replace(".json", "-2.json"))], [`${text}\n`, text]);
+  t.deepEqual([read(`${shrunk}.1.bak`), read(shrunk)], [`${text}\n`, text]);
+  removeRecords();
+  write(shrunk, "mine");
+  await type(line);
+  t.deepEqual([read(shrunk), read(shrunk.replace(".json", "-2.json"))], ["mine", text]);
 });
 
 test("a merge into a sweep's folder replaces only its file, and names the old summaries", async (t) => {

@@ -51,6 +51,8 @@ const fileCommands = [
 
 const names = [...new Set(Object.values(mainFiles)), "report.html", "history.txt", "runs.csv"];
 
+const backupSuffix = /\.\d+\.bak$/;
+
 const folder = fc.constantFrom(...folders);
 const step = fc.oneof(
   {
@@ -63,7 +65,10 @@ const step = fc.oneof(
   },
   { weight: 1, arbitrary: fc.record({ fileCommand: fc.constantFrom(...fileCommands), folder }) },
   { weight: 1, arbitrary: fc.record({ create: fc.constantFrom(...names, "notes.txt"), folder }) },
-  { weight: 2, arbitrary: fc.record({ change: fc.constantFrom("edit", "copy"), pick: fc.nat() }) },
+  {
+    weight: 2,
+    arbitrary: fc.record({ change: fc.constantFrom("edit", "crlf", "copy"), pick: fc.nat() }),
+  },
 );
 
 type Step = typeof step extends fc.Arbitrary<infer Value> ? Value : never;
@@ -74,6 +79,13 @@ async function runSequence(t: ExecutionContext, steps: readonly Step[], seen: Se
   for (const line of [lines.run, lines.sweep]) await type(line, "input");
   /** "user", or the kind and the folder of the command that last wrote the file. */
   const writers = new Map<string, string>();
+  /** The output that has changed since its writer stored it. */
+  const changed = new Set<string>();
+  const markWritten = (name: string) => {
+    if ((writers.get(name) ?? "user") === "user") writers.set(name, "user");
+    else changed.add(name);
+    finishedSweeps.delete(name);
+  };
   const finishedSweeps = new Set<string>();
   const getVersion = (name: string) => {
     const stats = statSync(path(name), { throwIfNoEntry: false });
@@ -93,25 +105,52 @@ async function runSequence(t: ExecutionContext, steps: readonly Step[], seen: Se
     const before = readFiles();
     const isRewritten = (name: string) =>
       getVersion(name) !== undefined && getVersion(name) !== before.get(name)?.version;
+    /** Checks that changed output is kept, and that only changed output gets a backup. */
+    const checkBackups = (after: Files, err: string) => {
+      const backups = [...after.keys()].filter((name) => backupSuffix.test(name));
+      for (const name of backups.filter(isRewritten)) {
+        ensure(changed.has(name.replace(backupSuffix, "")), `${name} is needless`);
+        ensure(err.includes(".bak"), `${name} came without a message`);
+        writers.set(name, "user");
+        seen.add("backup");
+      }
+      for (const name of changed) {
+        if (after.has(name) && !isRewritten(name)) continue;
+        const isKept = backups.some(
+          (backup) =>
+            backup.startsWith(name) && after.get(backup)!.bytes.equals(before.get(name)!.bytes),
+        );
+        ensure(isKept || writers.get(name) === "user", `the changed ${name} is lost`);
+        changed.delete(name);
+      }
+    };
     if ("create" in each) {
       write(join(each.folder, each.create), "mine\n");
-      writers.set(join(each.folder, each.create), "user");
+      // A single page has no record, so only its content shows who wrote it.
+      if (writers.get(join(each.folder, each.create)) === "page")
+        writers.delete(join(each.folder, each.create));
+      markWritten(join(each.folder, each.create));
     } else if ("change" in each) {
       const source = [...before.keys()][each.pick % before.size];
       if (source === undefined) continue;
       const isCopy = each.change === "copy";
       const target = isCopy ? join(dirname(source), `my-${basename(source)}`) : source;
-      write(target, read(source) + (isCopy ? "" : "\n"));
-      writers.set(target, "user");
+      const text = each.change === "crlf" ? read(source).replaceAll("\n", "\r\n") : read(source);
+      write(target, text + (isCopy ? "" : "\n"));
+      markWritten(target);
     } else if ("fileCommand" in each) {
       const [line, name] = each.fileCommand;
       const target = join(each.folder, name);
-      await cli.type(...line.split(" "), "--out", target);
+      const { err } = await cli.type(...line.split(" "), "--out", target);
       const after = readFiles();
+      checkBackups(after, err);
       for (const [other, { bytes }] of before)
         ensure(other === target || !!after.get(other)?.bytes.equals(bytes), `${other} is lost`);
+      if (!isRewritten(target)) continue;
       // Merged results take the place of a sweep's own.
-      if (isRewritten(target)) writers.set(target, line.startsWith("merge") ? "merge" : "user");
+      if (line.startsWith("merge")) writers.set(target, "merge");
+      else if (!name.endsWith(".html")) markWritten(target);
+      else if ((writers.get(target) ?? "user") === "user") writers.set(target, "page");
     } else {
       const [kind, line] = each.command;
       // Claims are stored as single runs, each in its own folder.
@@ -131,6 +170,7 @@ async function runSequence(t: ExecutionContext, steps: readonly Step[], seen: Se
       const { code, err } = await type(line, each.folder, user);
       ensure(missingEarly.size === 0, `${[...missingEarly]} went before their replacement`);
       const after = readFiles();
+      checkBackups(after, err);
       for (const [name, { bytes }] of before) {
         if (writers.get(name) === "user")
           ensure(!!after.get(name)?.bytes.equals(bytes), `the user's ${name} is lost`);
@@ -141,10 +181,13 @@ async function runSequence(t: ExecutionContext, steps: readonly Step[], seen: Se
             err.includes(name.slice(getRoot(name).length + 1)),
             `${name} went without a message`,
           );
+          writers.delete(name);
           seen.add("removal");
         }
       }
-      const written = [...after.keys()].filter(isRewritten);
+      const written = [...after.keys()].filter(
+        (name) => isRewritten(name) && !backupSuffix.test(name),
+      );
       ensure(code !== 254 || written.length === 0, `a rejected command wrote ${written}`);
       for (const name of written) {
         ensure(name.startsWith(`${each.folder}/`), `${name} is outside the folder`);
@@ -157,7 +200,11 @@ async function runSequence(t: ExecutionContext, steps: readonly Step[], seen: Se
       }
       if (code === 254) seen.add("rejection");
       // Only a file of the user may stop a command.
-      ensure(code !== 254 || [...writers.values()].includes("user"), `needless rejection: ${err}`);
+      const namesOwnFile = [...writers].some(
+        ([name, writer]) =>
+          writer === "user" && err.includes(`${dirname(name)} contains ${basename(name)},`),
+      );
+      ensure(code !== 254 || namesOwnFile, `needless rejection: ${err}`);
     }
   }
 }
@@ -175,5 +222,5 @@ test("no sequence of commands loses a file of the user, or a result before its r
       includeErrorInReport: true,
     },
   );
-  t.deepEqual([...seen].sort(), ["interruption", "rejection", "removal"]);
+  t.deepEqual([...seen].sort(), ["backup", "interruption", "rejection", "removal"]);
 });

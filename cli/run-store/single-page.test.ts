@@ -91,7 +91,7 @@ test("the page names itself in its commands, and replays", async (t) => {
   t.is((await type("replay x.html")).code, 0);
 });
 
-test("--report replaces only a page that Quorate wrote and that has not changed", async (t) => {
+test("--report replaces only a page that Quorate wrote, and backs up a changed one", async (t) => {
   const { type, read, locate } = openCli(t);
   const run = (name: string, seed = 1) => type(`run all-well --seed ${seed} --report ${name}`);
   // These names are also recognized by their content, which an edit does not change.
@@ -102,14 +102,10 @@ test("--report replaces only a page that Quorate wrote and that has not changed"
   appendFileSync(locate("overview.html"), "my note");
   writeFileSync(locate("x.html"), read("x.html").replace("<main>", "<main>my note"));
   writeFileSync(locate("mine.html"), "my note");
-  writeFileSync(locate("empty.html"), "");
   mkdirSync(locate("folder.html"));
   symlinkSync(locate("mine.html"), locate("link.html"));
   for (const [name, problem] of [
-    ["x.html", /x\.html has changed since Quorate wrote it/],
-    ["overview.html", /has changed since/],
     ["mine.html", /mine\.html was not written by --report/],
-    ["empty.html", /is empty/],
     ["folder.html", /is a folder/],
     ["link.html", /is a link/],
     ["mine.html/x.html", /cannot write to mine\.html/],
@@ -119,7 +115,9 @@ test("--report replaces only a page that Quorate wrote and that has not changed"
     t.deepEqual([code, out], [254, ""], name);
     t.regex(err, problem);
   }
-  for (const name of ["x.html", "overview.html", "mine.html"]) t.regex(read(name), /my note/);
+  for (const name of ["x.html", "overview.html"]) t.is((await run(name)).code, 0);
+  for (const name of ["x.html.1.bak", "overview.html.1.bak", "mine.html"])
+    t.regex(read(name), /my note/);
 });
 
 test("--report cannot be combined with an option that chooses other files", async (t) => {

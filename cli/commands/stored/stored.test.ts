@@ -68,8 +68,9 @@ test("a sweep's folder gets its page regenerated", async (t) => {
   const before = page();
   const edited = before.replace("All checks passed", "Once upon a time");
   writeFileSync(join(directory, "mine/sweep.html"), edited);
-  t.is((await type("stored", "mine")).code, 254);
-  t.is(page(), edited);
+  t.is((await type("stored", "mine")).code, 0);
+  t.is(readFileSync(join(directory, "mine/sweep.html.1.bak"), "utf8"), edited);
+  writeFileSync(join(directory, "mine/sweep.html"), edited);
   // Without a record, the page is one that an earlier release wrote.
   rmSync(join(directory, "mine/.quorate-sweep.json"));
   t.deepEqual(await type("stored", "mine"), { code: 0, out: "open mine/sweep.html\n", err: "" });

@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import fc from "fast-check";
@@ -271,6 +271,7 @@ test("run --seeds stores a study unless --no-report is given, and keeps a foreig
   t.is((await run("--out", "out")).err, "");
   const csv = join(directory, "out/runs.csv");
   t.regex(readFileSync(csv, "utf8"), /\nall-well,/);
+  rmSync(join(directory, "out/.quorate-sweep.json"));
   writeFileSync(csv, "mine");
   t.regex((await run("--out", "out")).err, /runs\.csv was not written by a study/);
   t.is(readFileSync(csv, "utf8"), "mine");

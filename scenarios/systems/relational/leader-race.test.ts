@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import test from "ava";
 import { simulate } from "../../engine/testing/simulate.ts";
 import { getReleaseAdapter } from "../../releases/adapters.ts";
@@ -107,4 +108,27 @@ test("a paused primary does not retake the lock after a successor has lost it to
       - { at: 55s, pause: [storage-b-1, storage-c-1], until: 101s }
     duration: 110s`;
   for (const run of await runSeeds(3, file)) t.like(run, { verdict: "holds", lost: 0 });
+});
+
+test("connection resets do not multiply a candidate's requests for votes", async (t) => {
+  const scenario = await parseScenario(`
+    systems: postgres
+    topology: { zones: { a: 2, b: 2, c: 1 } }
+    workload: { rate: 2 }
+    faults:
+      - { at: 1s, crash: leader }
+      - { at: 1s, connection-reset: 50%, for: 50s }
+    duration: 60s`);
+  const options = { seed: 1, maxEvents: 100_000 };
+  t.is(simulate(scenario, options).verdict, "holds");
+  const released = getReleaseAdapter({ version: "0.7.0" }).adaptScenario(scenario);
+  t.is(simulate(released, options).events, options.maxEvents + 1);
+});
+
+test("an election with resets has the fingerprint that 0.7.0 stored only in a replay", async (t) => {
+  const path = "../../../cli/test/released/0.7.0/election-with-resets.json";
+  const stored = JSON.parse(readFileSync(new URL(path, import.meta.url), "utf8"));
+  const scenario = await parseScenario(stored.inputs.text);
+  t.is(simulate(getReleaseAdapter(stored).adaptScenario(scenario)).fingerprint, stored.fingerprint);
+  t.not(simulate(scenario).fingerprint, stored.fingerprint);
 });

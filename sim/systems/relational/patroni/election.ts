@@ -8,6 +8,7 @@
  * trial election (pre-vote), and `state.candidacy` holds those of the real election.
  */
 
+import { predates } from "../../../kernel/model-version.ts";
 import type { Address, DisconnectReason } from "../../../kernel/role.ts";
 import { type Duration, type LocalTime, seconds } from "../../../kernel/time.ts";
 import { majority } from "../../../parts/replication/quorum.ts";
@@ -117,8 +118,13 @@ export function onRivalDisconnect(
 ): void {
   const { preVoteRound, setup } = state;
   if (!preVoteRound?.awaited.has(peer)) return;
-  if (reason !== "refused" && hasFullLeaderRace(setup))
-    return requestVotes(state, preVoteRound.timeline, true, effects);
+  if (reason !== "refused" && hasFullLeaderRace(setup)) {
+    // Each request can cause another reset, so a request to every server would multiply them.
+    const voters = listOtherServers(state).filter(
+      ({ address }) => address === peer || predates(setup.modelVersion, "0.8.0"),
+    );
+    return requestVotes(state, preVoteRound.timeline, true, effects, voters);
+  }
   preVoteRound.awaited.delete(peer);
   startElectionIfTrialWon(state, effects);
 }
@@ -135,10 +141,11 @@ function requestVotes(
   timeline: number,
   isTrial: boolean,
   effects: ServerEffects,
+  voters = listOtherServers(state),
 ): void {
   const { bytes } = state.wal;
   const end = getWalEnd(state.wal);
-  for (const { address } of listOtherServers(state))
+  for (const { address } of voters)
     effects.send(address, { kind: "request-vote", timeline, end, bytes, isTrial });
 }
 

@@ -7,11 +7,20 @@ import {
 } from "../../sim/client/workload/arrivals.ts";
 import { countReadBacks } from "../../sim/client/workload/read-back.ts";
 import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
+import type { Deployment, System } from "../../sim/kernel/system.ts";
+import { seconds } from "../../sim/kernel/time.ts";
 import { findSettingValue } from "../../sim/parts/settings/setting.ts";
 import { parseDuration } from "../../sim/parts/text/duration-text.ts";
 import { countText, lengthText } from "../../sim/parts/text/number-text.ts";
-import type { Assembled } from "./runner/prepare/assemble.ts";
 import type { ClientGroup } from "./runner/prepare/client-placement.ts";
+import type { Phases } from "./runner/prepare/phases.ts";
+
+interface PlannedRun {
+  readonly system: System;
+  readonly deployment: Deployment;
+  readonly clientGroups: readonly ClientGroup[];
+  readonly phases: Phases;
+}
 
 export interface RunSize {
   /** Each item of a batch counts as a request. */
@@ -53,7 +62,7 @@ const typicalLatency = 3_000;
 /** The default client timeout, in µs. */
 const slowLatency = 1_000_000;
 
-export function estimateRunSize({ clientGroups, deployment, phases, system }: Assembled): RunSize {
+export function estimateRunSize({ clientGroups, deployment, phases, system }: PlannedRun): RunSize {
   const requests = clientGroups.reduce((sum, group) => sum + estimateRequests(group), 0);
   const minRequests = clientGroups.reduce(
     (sum, group) => sum + estimateRequests(group, slowLatency),
@@ -64,13 +73,42 @@ export function estimateRunSize({ clientGroups, deployment, phases, system }: As
     0,
   );
   const servers = deployment.placements.filter(({ lazy }) => !lazy).length;
-  // A user's protocol may have a setting with the released name.
-  const heartbeat =
-    parseDuration(findSettingValue(system.settings, "heartbeat") ?? "") || typicalHeartbeat;
-  const background = (servers * eventsPerHeartbeat * phases.loadEnds) / heartbeat;
+  const background = estimateIdleEvents(system, servers, phases.loadEnds);
   const events = requests * eventsPerRequest + gsiUpdates * eventsPerGsiUpdate + background;
   return { requests, minRequests, gsiUpdates, events, length: phases.loadEnds };
 }
+
+function estimateIdleEvents({ settings }: System, servers: number, length: number): number {
+  // A user's protocol may have a setting with the released name.
+  const heartbeat =
+    parseDuration(findSettingValue(settings, "heartbeat") ?? "") || typicalHeartbeat;
+  return (servers * eventsPerHeartbeat * length) / heartbeat;
+}
+
+/** A message storm of this size already takes many seconds and hundreds of megabytes. */
+const minEventBudget = 1_000_000;
+/** With retries and faults, the named scenarios take up to ten times their estimate. */
+const requestMargin = 50;
+/** The health checks of a relational database take about five times the estimate. */
+const idleMargin = 10;
+/** A run continues beyond its planned end if a recovery is late. */
+const lateRecovery = seconds(300);
+
+/** Returns a number of events far above what the run needs, even if every lazy role starts. */
+export function estimateEventBudget(run: PlannedRun): number {
+  const { system, deployment, clientGroups, phases } = run;
+  const items = clientGroups.reduce(
+    (sum, group) => sum + estimateRequests(group) * countItemsPerRequest(group.workload),
+    // A backfill or a repair can copy every initial item.
+    deployment.stored?.length ?? 0,
+  );
+  const work = items * eventsPerRequest + estimateRunSize(run).gsiUpdates * eventsPerGsiUpdate;
+  const idle = estimateIdleEvents(system, deployment.placements.length, phases.end + lateRecovery);
+  return Math.ceil(minEventBudget + requestMargin * work + idleMargin * idle);
+}
+
+const countItemsPerRequest = (workload: Workload): number =>
+  isRecorded(workload) ? 1 : (workload.transactions?.items ?? 1);
 
 /** Returns the GSI updates per arrival, if each write changes every GSI of its table. */
 function countGsiUpdates(workload: Workload): number {

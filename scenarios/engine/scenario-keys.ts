@@ -127,6 +127,7 @@ export const scenarioKeys = {
   faultPeers: false,
   guidedFaults: false,
   eventBudget: false,
+  drawBudget: false,
   hasEarlyFinalReads: false,
   endsAfterFinalReads: false,
   modelVersion: false,

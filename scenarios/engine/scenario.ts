@@ -189,6 +189,8 @@ export interface Scenario {
   readonly readsBackWrites?: boolean;
   /** Set by `fuzz`: the run stops after this many events, unless the user gives another limit. */
   readonly eventBudget?: number;
+  /** Set by `everyScenarioHolds`: replaces `eventBudget`, and also stops probes and reruns. */
+  readonly drawBudget?: number | "estimated";
   /** Set by `fuzz`: final reads repeat until the recovery time. Implies `endsAfterFinalReads`. */
   readonly hasEarlyFinalReads?: true;
   /** Set by `fuzz`: the run does not use the rest of `finalReads` once the reads have finished. */

@@ -6,7 +6,7 @@ import { checkFaultEffects, isFaultGuard } from "../engine/runner/evaluate/fault
 import { type SearchVerdict, type SeedOutcome, seedOutcome } from "../engine/search-verdict.ts";
 import type { Sample } from "./sample.ts";
 
-type PassedSample = Exclude<Sample, { kind: "invalid" | "broken" }>;
+type PassedSample = Exclude<Sample, { kind: "invalid" | "broken" | "over-budget" }>;
 export type UnknownSample = Extract<Sample, { check: unknown }>;
 
 export interface Doubt {

@@ -32,6 +32,11 @@ export interface GeneratedOptions {
    * and other changes about as many as the search.
    */
   readonly shrinkBudget?: number;
+  /**
+   * The test fails if a case of a draw exceeds this many events. The default is at least 1 million,
+   * and grows with the draw's requests, servers and duration. `Infinity` removes the limit.
+   */
+  readonly maxEvents?: number;
 }
 
 /**
@@ -41,7 +46,7 @@ export interface GeneratedOptions {
  *
  * @throws CheckFailure with the shrunk scenario file, and the seed and path that reproduce it
  * @throws InputError with the same details for an invalid description
- * @throws Error if a run may hide a failure, or if the runs tested nothing
+ * @throws Error if a run may hide a failure or exceeds `maxEvents`, or if the runs tested nothing
  */
 export function everyScenarioHolds(
   scenarios: Arbitrary<Scenario | DrawnDescription>,
@@ -56,16 +61,27 @@ export function everyScenarioHolds(
 }
 
 function validateInput(scenarios: unknown, options: GeneratedOptions): void {
-  const keys = { runs: true, seed: true, path: true, checks: true, shrinkBudget: true };
+  const keys = {
+    runs: true,
+    seed: true,
+    path: true,
+    checks: true,
+    shrinkBudget: true,
+    maxEvents: true,
+  };
   validateOptions("everyScenarioHolds", options, keys);
   validateShrinkBudget(options.shrinkBudget);
-  const { runs = 1, checks = [] } = options;
+  const { runs = 1, checks = [], maxEvents = 1 } = options;
   if (typeof Object(scenarios).generate !== "function")
     throw new RangeError(
       "everyScenarioHolds() got no arbitrary: expected one such as fc.record({ … }) or fc.constant(description)",
     );
   if (!Number.isInteger(runs) || runs < 1)
     throw new RangeError(`invalid runs ${JSON.stringify(runs)}: expected a whole number above 0`);
+  if (!(Number.isInteger(maxEvents) || maxEvents === Number.POSITIVE_INFINITY) || maxEvents < 1)
+    throw new RangeError(
+      `invalid maxEvents ${JSON.stringify(maxEvents)}: expected a whole number above 0, or Infinity`,
+    );
   if (!Array.isArray(checks) || checks.some((check) => typeof check?.kind !== "string"))
     throw new RangeError(
       "invalid checks: expected a list such as [defineHistoryCheck({ … })]; names belong in expect.holds",
@@ -73,7 +89,7 @@ function validateInput(scenarios: unknown, options: GeneratedOptions): void {
 }
 
 interface Failure {
-  readonly sample: Extract<Sample, { kind: "broken" | "invalid" }>;
+  readonly sample: Extract<Sample, { kind: "broken" | "invalid" | "over-budget" }>;
   readonly value: FlatValue;
   readonly path: string;
 }
@@ -95,7 +111,8 @@ const addedReadBackNote =
 
 class PropertySearch {
   private readonly scenarios: fc.Arbitrary<unknown>;
-  private readonly options: Required<GeneratedOptions>;
+  private readonly options: Required<Omit<GeneratedOptions, "maxEvents">>;
+  private readonly maxEvents: number | undefined;
   private readonly hasShrinkBudget: boolean;
   private readonly progress = new Progress("everyScenarioHolds");
   private draws = 0;
@@ -111,6 +128,7 @@ class PropertySearch {
     } = options;
     this.scenarios = adoptArbitrary(scenarios);
     this.options = { runs, seed, path, checks, shrinkBudget };
+    this.maxEvents = options.maxEvents;
     this.hasShrinkBudget = options.shrinkBudget !== undefined;
   }
 
@@ -124,7 +142,7 @@ class PropertySearch {
       const sample = passes.challenge(run());
       this.draws += 1;
       this.searchEvents += countEvents(sample);
-      if (sample.kind === "broken" || sample.kind === "invalid")
+      if (sample.kind === "broken" || sample.kind === "invalid" || sample.kind === "over-budget")
         failed = { sample, value: flatten(value) };
       else totals.add(toDrawOutcome(sample));
       isFinished = failed !== undefined || totals.hasEnoughDraws(this.options.runs);
@@ -148,6 +166,8 @@ class PropertySearch {
     const { shrinkBudget } = this.options;
     // A path with several steps has been shrunk.
     if (shrinkBudget === 0 || failure.path.includes(":")) return failure;
+    // Every candidate that still failed would use its whole budget.
+    if (failure.sample.kind === "over-budget") return failure;
     this.progress.startStage();
     this.reportShrinking();
     // `CheckFailure` shrinks a scenario in code.
@@ -211,6 +231,8 @@ class PropertySearch {
   createError({ sample, path }: Failure): unknown {
     if (sample.kind === "invalid")
       return shortenStack(sample.error, this.formatReplay(sample, path));
+    if (sample.kind === "over-budget")
+      return new Error([sample.overrun!.message, ...this.formatReplay(sample, path)].join("\n"));
     const { scenario, result, failed } = sample;
     const isOwn = this.options.checks.some(({ name }) => name === failed.row.name);
     const file = sample
@@ -243,7 +265,7 @@ class PropertySearch {
     // `passes` ends the search, because it draws again for what the first runs did not test.
     const numRuns = (maxEmptyPerRun + 1) * runs;
     const property = fc.property(this.scenarios, runSeeds, (value, runSeed) =>
-      passes(value, () => runSample(value, runSeed, checks)),
+      passes(value, () => runSample(value, runSeed, checks, this.maxEvents)),
     );
     try {
       return fc.check(property, { numRuns, seed, path, endOnFailure });
@@ -262,6 +284,7 @@ class PropertySearch {
     // A replay shrinks a draw whose path has only one step.
     const budget = this.hasShrinkBudget && !path.includes(":") ? ", shrinkBudget: 0" : "";
     const draws = path ? `path: "${path}"${budget}` : `runs: ${runs}`;
-    return `everyScenarioHolds(scenarios, { seed: ${seed}, ${draws}${checks.length > 0 ? ", checks" : ""} })`;
+    const limit = this.maxEvents === undefined ? "" : `, maxEvents: ${this.maxEvents}`;
+    return `everyScenarioHolds(scenarios, { seed: ${seed}, ${draws}${limit}${checks.length > 0 ? ", checks" : ""} })`;
   }
 }

@@ -1,11 +1,9 @@
 /** Runs one drawn value of a property test. */
 
 import type { Property } from "../../properties/contracts/property.ts";
-import type { RunResult } from "../../properties/results/run-result.ts";
 import { holds, type Scenario } from "../engine/scenario.ts";
 import { type FailedCheck, findFailedCheck } from "../engine/testing/check-failure.ts";
 import { formatAsFile } from "../engine/testing/printed-file.ts";
-import { simulate } from "../engine/testing/simulate.ts";
 import { asObject, asObjectArray, InputError, isObject } from "../inputs/parsing.ts";
 import {
   buildDescription,
@@ -13,11 +11,10 @@ import {
   formatDescription,
 } from "../scenario-file/build-scenario.ts";
 import { fillInDuration, lengthenWorkload, startsAlike } from "./duration.ts";
+import { type BudgetedRun, runWithinBudget } from "./event-budget.ts";
 import { listUnknownChecks, type UnknownCheck } from "./unknown-checks.ts";
 
-export interface SampleRun {
-  readonly scenario: Scenario;
-  readonly result: RunResult;
+export interface SampleRun extends BudgetedRun {
   /** The description that the scenario was built from, if any. */
   readonly source: ReturnType<typeof descriptionSources.get>;
   /** Returns the scenario file that repeats the run, if the scenario came from a description. */
@@ -26,6 +23,7 @@ export interface SampleRun {
 
 export type Sample =
   | (SampleRun & { readonly kind: "holds" })
+  | (SampleRun & { readonly kind: "over-budget" })
   | (SampleRun & { readonly kind: "empty" | "undecided"; readonly check: UnknownCheck })
   | (SampleRun & {
       readonly kind: "broken";
@@ -38,18 +36,25 @@ export type Sample =
 const extensions = [1, 4, 16];
 
 /** @param checks the caller's own checks, which every case must pass */
-export function runSample(value: unknown, drawnSeed: number, checks: readonly Property[]): Sample {
+export function runSample(
+  value: unknown,
+  drawnSeed: number,
+  checks: readonly Property[],
+  maxEvents?: number,
+): Sample {
   try {
     const scenario = isScenario(value) ? value : completeDescription(value);
     const source = isScenario(value)
       ? descriptionSources.get(value)
       : { data: asObject(value), options: {} };
     const seed = scenario.file?.seed ?? drawnSeed;
-    return decide(runOnce(scenario, seed, checks), (recoveries) => {
+    return decide(runOnce(scenario, seed, checks, maxEvents), (recoveries) => {
       if (source === undefined) return undefined;
       const { data, options } = source;
       const longer = tryToBuild(lengthenWorkload(data, options, scenario, recoveries), options);
-      return longer && startsAlike(scenario, longer) ? runOnce(longer, seed, []) : undefined;
+      return longer && startsAlike(scenario, longer)
+        ? runOnce(longer, seed, [], maxEvents)
+        : undefined;
     });
   } catch (error) {
     const formatFile = () =>
@@ -97,15 +102,21 @@ function formatInvalid(value: unknown, drawnSeed: number): string | undefined {
   }
 }
 
-export function runOnce(built: Scenario, seed: number, checks: readonly Property[]): SampleRun {
+export function runOnce(
+  built: Scenario,
+  seed: number,
+  checks: readonly Property[],
+  maxEvents: number | undefined,
+): SampleRun {
   const added = checks.map((check) => ({ ...holds(check), isRequired: true as const }));
   const cases = built.cases.map((each) => ({ ...each, expect: [...each.expect, ...added] }));
-  const scenario = checks.length === 0 ? built : { ...built, cases };
+  const run = runWithinBudget({ ...built, cases }, seed, maxEvents);
+  // The command line has no limit of its own.
+  const flags = run.overrun && ` --max-events ${run.overrun.budget}`;
   return {
-    scenario,
-    result: simulate(scenario, { seed }),
+    ...run,
     source: descriptionSources.get(built),
-    formatFile: () => formatAsFile(built, seed),
+    formatFile: () => formatAsFile(built, seed, flags),
   };
 }
 
@@ -116,6 +127,7 @@ function decide(
 ): Sample {
   const failed = findFailedCheck(first.scenario, first.result);
   if (failed) return { ...first, kind: "broken", failed };
+  if (first.overrun) return { ...first, kind: "over-budget" };
   let unknown = listUnknownChecks(first.scenario, first.result).map((check) => ({
     ...first,
     check,
@@ -124,6 +136,7 @@ function decide(
     const unfinished = unknown.filter(({ check }) => check.kind === "unfinished");
     const longer = unfinished.length > 0 && runLonger(recoveries);
     if (!longer) break;
+    if (longer.overrun) return { ...longer, kind: "over-budget" };
     unknown = unknown.filter((each) => !unfinished.includes(each));
     const remaining = listUnknownChecks(longer.scenario, longer.result);
     for (const {

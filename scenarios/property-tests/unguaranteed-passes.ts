@@ -55,7 +55,7 @@ export class UnguaranteedPasses {
  * Repeats a pass with a read right after each write. Only its unguaranteed consistency checks are
  * taken from that run, because the added reads change what the others measure.
  *
- * @returns the failure, the draw itself if there is none, or undefined if nothing was repeated
+ * @returns the repetition if it failed or was stopped, or else the draw; undefined if there was none
  */
 export function repeatWithReadBack(sample: Sample): Sample | undefined {
   if (sample.kind !== "holds") return undefined;
@@ -64,14 +64,14 @@ export function repeatWithReadBack(sample: Sample): Sample | undefined {
   const isSession = passes.some(({ row }) => sessionChecks.test(getCheckName(row.name)));
   const changed = cases.size > 0 ? addReadBack(sample, cases, isSession) : undefined;
   if (changed === undefined) return undefined;
-  const run = runOnce(changed, sample.result.seed, []);
+  const run = runOnce(changed, sample.result.seed, [], sample.maxEvents);
   for (const { caseIndex, row: passed } of passes) {
     const row = run.result.cases[caseIndex]!.properties.find(({ name }) => name === passed.name);
     if (row?.verdict !== "broken") continue;
     const failed = { chosen: changed.cases[caseIndex]!, row };
     return { ...run, kind: "broken", failed, hasAddedReadBack: true };
   }
-  return sample;
+  return run.overrun ? { ...run, kind: "over-budget" } : sample;
 }
 
 /** A limit above 0 describes the user's own workload, and no database guarantees a limit on outages. */

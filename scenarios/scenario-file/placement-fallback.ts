@@ -45,20 +45,27 @@ function mayMeetOtherTarget(spec: FaultSpec, index: number, all: readonly FaultS
 /** Simulates the first seed until each fault has had an effect. Returns their indexes. */
 function listEffectiveFaults(scenario: Scenario, changes: Changes) {
   const seed = scenario.seeds.first;
-  return prepare(scenario, { seed, changes }).flatMap(({ assembled }) => {
-    const { schedule, origins, deployment, phases } = assembled;
-    const simulation = createSimulation({ ...toSimulationOptions(assembled), seed, mode: "fast" });
-    const possible = filterEffectiveFaults(schedule, deployment.machines);
-    // Whether a crash meets a write, or a packet is lost, is a matter of chance and not of placement.
-    const hasEffect = (spec: FaultSpec): boolean => {
-      const targets = listFaultTargets(spec);
-      if (spec.kind === "torn-write" || spec.kind === "lost-unsynced-writes") return true;
-      if ("share" in spec) return new Set(targets).size === targets.length;
-      return simulation.countFaultEffects()[schedule.indexOf(spec)]! > 0;
-    };
-    const isPending = (spec: FaultSpec) =>
-      simulation.now <= Math.min(getFaultEnd(spec), phases.loadEnds) && !hasEffect(spec);
-    while (possible.some(isPending)) simulation.runUntil((simulation.now + ms(100)) as SimTime);
-    return possible.filter(hasEffect).map((spec) => origins!.get(spec)!.index);
-  });
+  // A message storm must not keep a description from being read.
+  return prepare({ ...scenario, drawBudget: "estimated" }, { seed, changes }).flatMap(
+    ({ assembled }) => {
+      const { schedule, origins, deployment, phases } = assembled;
+      const simulation = createSimulation({
+        ...toSimulationOptions(assembled),
+        seed,
+        mode: "fast",
+      });
+      const possible = filterEffectiveFaults(schedule, deployment.machines);
+      // Whether a crash meets a write, or a packet is lost, is a matter of chance and not of placement.
+      const hasEffect = (spec: FaultSpec): boolean => {
+        const targets = listFaultTargets(spec);
+        if (spec.kind === "torn-write" || spec.kind === "lost-unsynced-writes") return true;
+        if ("share" in spec) return new Set(targets).size === targets.length;
+        return simulation.countFaultEffects()[schedule.indexOf(spec)]! > 0;
+      };
+      const isPending = (spec: FaultSpec) =>
+        simulation.now <= Math.min(getFaultEnd(spec), phases.loadEnds) && !hasEffect(spec);
+      while (possible.some(isPending)) simulation.runUntil((simulation.now + ms(100)) as SimTime);
+      return possible.filter(hasEffect).map((spec) => origins!.get(spec)!.index);
+    },
+  );
 }

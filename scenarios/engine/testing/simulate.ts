@@ -2,7 +2,7 @@ import type { SimulationResult } from "../../../properties/results/run-result.ts
 import { type OptionKeys, validateOptions } from "../../../sim/parts/settings/options.ts";
 import { applySetupRule } from "../overrides/setup-rule.ts";
 import { underRandomFaults } from "../overrides/under-random-faults.ts";
-import { runScenario } from "../run.ts";
+import { runWithObservers } from "../run.ts";
 import { readScenario, type Scenario } from "../scenario.ts";
 import { withShortStack } from "./error-stack.ts";
 
@@ -42,17 +42,29 @@ export const simulationKeys: OptionKeys<Omit<SimulateOptions, "seed">> = {
  * @throws RangeError with a user-facing message for an invalid option, setting, machine or workload
  */
 export function simulate(scenario: Scenario, options: SimulateOptions = {}): SimulationResult {
+  return simulateWithObservers(scenario, options, () => []);
+}
+
+export function simulateWithObservers(
+  scenario: Scenario,
+  options: SimulateOptions,
+  observe: Parameters<typeof runWithObservers>[2],
+): SimulationResult {
   return withShortStack(() => {
     validateOptions("simulate", options, { seed: true, ...simulationKeys });
     const { seed = scenario.file?.seed ?? 1, check = false, maxEvents } = options;
     const settings = collectSettings(options);
-    return runScenario(applySetupRule(applyRandomFaultOption(scenario, options), settings), {
-      seed,
-      settings,
-      mode: check ? "check" : "fast",
-      record: false,
-      ...(maxEvents === undefined ? {} : { maxEvents }),
-    }).recording.result as SimulationResult;
+    return runWithObservers(
+      applySetupRule(applyRandomFaultOption(scenario, options), settings),
+      {
+        seed,
+        settings,
+        mode: check ? "check" : "fast",
+        record: false,
+        ...(maxEvents === undefined ? {} : { maxEvents }),
+      },
+      observe,
+    ).recording.result as SimulationResult;
   });
 }
 

@@ -15,7 +15,7 @@ export const finishesWithinEventLimit: Property = {
   times: 1,
 };
 
-/** Distinguishes the limit that `fuzz` has set from the user's own. */
+/** Distinguishes the budget of `fuzz` or of a property test from the limit of a single run. */
 export const staysWithinEventBudget: Property = {
   ...finishesWithinEventLimit,
   name: "stays within its event budget",

@@ -24,6 +24,7 @@ import type { Deployment, System } from "../../../../sim/kernel/system.ts";
 import type { NetworkSpec, Placement } from "../../../../sim/kernel/topology.ts";
 import { itemName } from "../../../../sim/parts/requests/item-key.ts";
 import { drawPlacement } from "../../placement.ts";
+import { estimateEventBudget } from "../../run-size.ts";
 import {
   type Case,
   type Scenario,
@@ -96,6 +97,7 @@ export interface Assembled {
   /** The metrics that the scenario chose to show. */
   readonly namedMetrics?: readonly string[];
   eventBudget?: number | undefined;
+  readonly drawBudget?: number | undefined;
   readonly modelVersion?: ModelVersion | undefined;
 }
 
@@ -191,7 +193,12 @@ export function assemble(
   const network = buildNetworkSpec(topology, deployment);
   validateExpectations(expect);
 
-  const simulation = toSimulationOptions({ deployment, network, placements, faults: [], draws });
+  const drawBudget =
+    scenario.drawBudget === "estimated"
+      ? estimateEventBudget({ clientGroups, deployment, phases, system })
+      : scenario.drawBudget;
+  const inputs = { deployment, network, placements, draws, drawBudget };
+  const simulation = toSimulationOptions({ faults: [], ...inputs });
   const { swarm: _, priorities: __, ...withoutRandomFaults } = scenario;
   const zoneNames = zones.map(({ name }) => name);
   const faultContext = {
@@ -210,15 +217,12 @@ export function assemble(
     clientSettings: settings,
     clientGroups,
     readWarnings,
-    deployment,
-    placements,
-    network,
-    draws,
+    ...inputs,
     regions,
     steps: listTimeline(scenario, scenarioCase).filter(isStep),
     phases,
     namedMetrics: listNamedMetrics(scenario),
-    eventBudget,
+    eventBudget: drawBudget ?? eventBudget,
     modelVersion,
     lateHeals: scenarioCase.lateHeals,
     labelsEachFault: options.roles !== "as-released",

@@ -13,10 +13,11 @@ export const toSimulationOptions = ({
   draws,
   labelsEachFault,
   isLeader,
-}: Pick<SimulationOptions, SharedOption> & { readonly deployment: Deployment }): Pick<
-  SimulationOptions,
-  SharedOption | "machines" | "hostable"
-> => ({
+  drawBudget,
+}: Pick<SimulationOptions, SharedOption> & {
+  readonly deployment: Deployment;
+  readonly drawBudget?: number | undefined;
+}): Pick<SimulationOptions, SharedOption | "machines" | "hostable" | "eventBudget"> => ({
   machines: deployment.machines,
   network,
   placements,
@@ -25,4 +26,5 @@ export const toSimulationOptions = ({
   labelsEachFault,
   isLeader,
   hostable: deployment.hostable ?? [],
+  eventBudget: drawBudget,
 });

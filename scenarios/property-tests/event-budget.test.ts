@@ -1,0 +1,122 @@
+import test from "ava";
+import fc from "fast-check";
+import { createSimulation } from "../../sim/kernel/simulation.ts";
+import { type SimTime, seconds } from "../../sim/kernel/time.ts";
+import { prepare } from "../engine/runner/prepare/prepare.ts";
+import { toSimulationOptions } from "../engine/runner/prepare/simulation-options.ts";
+import { CheckFailure } from "../engine/testing/check-failure.ts";
+import { simulate } from "../engine/testing/simulate.ts";
+import { getReleaseAdapter } from "../releases/adapters.ts";
+import { buildDescription } from "../scenario-file/build-scenario.ts";
+import { parseScenario } from "../scenario-file/scenario-file.ts";
+import { everyScenarioHolds, type GeneratedOptions } from "./every-scenario-holds.ts";
+
+const base = { systems: "dynamodb-partition", workload: { rate: 20 }, duration: "2s", seed: 1 };
+const build = (keys: object) => buildDescription({ ...base, ...keys }, {});
+const check = (keys: object, options: GeneratedOptions) => () =>
+  everyScenarioHolds(fc.constant({ ...base, ...keys }), { runs: 1, ...options });
+
+const fiveNodes = { topology: { zones: { a: 2, b: 2, c: 1 } }, workload: { rate: 2 } };
+
+/** In the models of 0.7.0, this election never ends. */
+const buildVoteStorm = (...laterFaults: object[]) =>
+  getReleaseAdapter({ version: "0.7.0" }).adaptScenario(
+    build({
+      ...fiveNodes,
+      systems: "postgres",
+      faults: [
+        { at: "1s", crash: "leader" },
+        { at: "1s", "connection-reset": "50%", for: "50s" },
+        ...laterFaults,
+      ],
+      duration: "60s",
+    }),
+  );
+
+test("the default budget stops a message storm, and the error names its message", (t) => {
+  t.timeout(300_000);
+  t.throws(() => everyScenarioHolds(fc.constant(buildVoteStorm())), {
+    message: /^A run exceeded its budget of 1,\d{3},\d{3} events .* message was "request-vote"/,
+  });
+});
+
+test("the budget also stops the probe that resolves a role after a storm", (t) => {
+  const storm = buildVoteStorm({ at: "55s", pause: "follower", for: "1s" });
+  const [only] = prepare({ ...storm, drawBudget: 60_000 }, { seed: 1, changes: {} });
+  t.is(only!.assembled.schedule.length, 3);
+});
+
+test("the error has the draw's file, and a value of maxEvents with which the draw passes", async (t) => {
+  const { message } = t.throws(check({}, { maxEvents: 500 }));
+  t.regex(message, /most frequent message was "[a-z-]+" \(\d+ times\).* \{ maxEvents: 5000 \}/);
+  t.regex(message, /^replay: .*\{ seed: 1, path: "0", maxEvents: 500 \}/m);
+  t.regex(message, /quorate run scenario.yaml --max-events 500$/m);
+  const printed = await parseScenario(message.slice(message.indexOf("# Save as")));
+  t.is(simulate(printed).fingerprint, simulate(build({})).fingerprint);
+  for (const maxEvents of [5_000, Number.POSITIVE_INFINITY]) t.notThrows(check({}, { maxEvents }));
+});
+
+for (const [name, keys, change] of [
+  [
+    "a longer workload",
+    { faults: [{ at: "1.5s", crash: "leader" }], expect: { maxOutage: "9s" } },
+    /^duration: (?!2s)/m,
+  ],
+  [
+    "readBack",
+    {
+      systems: "cassandra:QUORUM",
+      workload: { rate: 20, keys: 5 },
+      expect: { holds: "linearizable" },
+    },
+    /readBack/,
+  ],
+] as const)
+  test(`a repetition with ${name} has the budget too`, (t) => {
+    const { message } = t.throws(check(keys, { maxEvents: simulate(build(keys)).events }));
+    t.regex(message, /^A run exceeded its budget/);
+    t.regex(message, change);
+  });
+
+test("a violation before the budget ends is reported and shrunk", (t) => {
+  const scenario = build({ duration: "20s" });
+  const bug = { bug: "ack-before-quorum" };
+  const cases = scenario.cases.map((each) => ({ ...each, system: each.system.with(bug) }));
+  const drawn = fc.constant({ ...scenario, cases });
+  const { result } = t.throws(() => everyScenarioHolds(drawn, { maxEvents: 1_000 }), {
+    instanceOf: CheckFailure,
+    message: /Shrunk to 1 request/,
+  });
+  t.true(result.events < 1_100);
+});
+
+test("shrinking discards a candidate that exceeds the budget", (t) => {
+  const drawn = fc.noBias(fc.nat(1_000)).map((size) => ({
+    ...base,
+    workload: { rate: size === 0 ? 500 : 20 },
+    faults: [{ at: "200ms", crash: "leader" }],
+    expect: { maxOutage: "100ms" },
+  }));
+  t.throws(() => everyScenarioHolds(drawn), { message: /rate: 500/ });
+  t.throws(() => everyScenarioHolds(drawn, { maxEvents: 10_000 }), {
+    instanceOf: CheckFailure,
+    message: /rate: 20/,
+  });
+});
+
+for (const systems of ["dynamodb", "dynamo", "cassandra", "mongodb", "postgres"])
+  test(`five more minutes of ${systems} use less than a quarter of the default budget`, (t) => {
+    const scenario = { ...build({ ...fiveNodes, systems }), drawBudget: "estimated" as const };
+    const { assembled } = prepare(scenario, { seed: 1, changes: {} })[0]!;
+    const run = createSimulation({ ...toSimulationOptions(assembled), seed: 1, mode: "fast" });
+    run.runUntil((assembled.phases.end + seconds(300)) as SimTime);
+    t.true(4 * run.events < assembled.drawBudget!, `${run.events} of ${assembled.drawBudget}`);
+  });
+
+test("an invalid maxEvents is rejected", (t) => {
+  for (const maxEvents of [0, -1, 1.5, Number.NaN, "1M", null])
+    t.throws(check({}, { maxEvents: maxEvents as number }), {
+      instanceOf: RangeError,
+      message: /maxEvents/,
+    });
+});

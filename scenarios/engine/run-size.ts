@@ -87,8 +87,8 @@ function estimateIdleEvents({ settings }: System, servers: number, length: numbe
 
 /** A message storm of this size already takes many seconds and hundreds of megabytes. */
 const minEventBudget = 1_000_000;
-/** With retries and faults, the named scenarios take up to ten times their estimate. */
-const requestMargin = 50;
+/** During an outage, the retries of an SDK and of DynamoDB's routers take about 80 times the estimate. */
+const requestMargin = 200;
 /** The health checks of a relational database take about five times the estimate. */
 const idleMargin = 10;
 /** A run continues beyond its planned end if a recovery is late. */

@@ -36,7 +36,7 @@ const buildVoteStorm = (...laterFaults: object[]) =>
 test("the default budget stops a message storm, and the error names its message", (t) => {
   t.timeout(300_000);
   t.throws(() => everyScenarioHolds(fc.constant(buildVoteStorm())), {
-    message: /^A run exceeded its budget of 1,\d{3},\d{3} events .* message was "request-vote"/,
+    message: /^A run exceeded its budget of [12],\d{3},\d{3} events .* message was "request-vote"/,
   });
 });
 
@@ -112,6 +112,21 @@ for (const systems of ["dynamodb", "dynamo", "cassandra", "mongodb", "postgres"]
     run.runUntil((assembled.phases.end + seconds(300)) as SimTime);
     t.true(4 * run.events < assembled.drawBudget!, `${run.events} of ${assembled.drawBudget}`);
   });
+
+test("a request that is retried throughout an outage adds more budget than it uses", (t) => {
+  const [low, high] = [1, 2].map((rate) => {
+    const scenario = build({
+      systems: "dynamodb",
+      client: { sdk: "java" },
+      workload: { rate, writes: "100%" },
+      faults: [{ at: "1s", kill: ["storage-a", "storage-b"] }],
+      duration: "40s",
+    });
+    const [only] = prepare({ ...scenario, drawBudget: "estimated" }, { seed: 1, changes: {} });
+    return only!.assembled.drawBudget! - simulate(scenario).events;
+  });
+  t.true(high! > low!, `${low} and ${high} events are left`);
+});
 
 test("an invalid maxEvents is rejected", (t) => {
   for (const maxEvents of [0, -1, 1.5, Number.NaN, "1M", null])

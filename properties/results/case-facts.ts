@@ -86,6 +86,8 @@ export interface CaseFacts extends SystemFacts {
     readonly affected: number;
     /** Present if it affected nothing. */
     readonly reason?: string;
+    /** With `reason`, a change that gives the fault an effect. Stored since 0.8.0. */
+    readonly advice?: string;
   }[];
   /** Present if a CPU or disk was saturated, or had a mean load of at least 80%. */
   readonly busiestResource?: {

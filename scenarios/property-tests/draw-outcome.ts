@@ -19,11 +19,12 @@ export function toDrawOutcome(sample: PassedSample): SeedOutcome<UnknownSample> 
   const { cases } = sample.result;
   const guards = cases.flatMap(({ properties }) => properties.filter(isFaultGuard));
   const effects = cases.flatMap(({ facts }) => facts?.faultEffects ?? []);
-  const faults = effects.map((effect) => ({
-    kind: effect.kind!,
+  const faults = effects.map((effect) => {
     // A run has a guard only if it required the effects.
-    unusedReason: guards[0] && checkFaultEffects([effect], effects)?.reason,
-  }));
+    const reason = guards[0] && checkFaultEffects([effect], effects)?.reason;
+    const unusedReason = reason && `${reason}. To give it an effect, ${effect.advice}`;
+    return { kind: effect.kind!, unusedReason };
+  });
   const unusedPositions = new Map<number | "random", string>();
   const random = guards.find(({ name }) => name === "faults-injected")?.reason;
   if (random) unusedPositions.set("random", random);

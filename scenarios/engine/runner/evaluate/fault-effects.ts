@@ -16,6 +16,7 @@ import {
 import { listFaultTargets } from "../../../../sim/faults/unknown-targets.ts";
 import type { Simulation } from "../../../../sim/kernel/simulation.ts";
 import { groupBy } from "../../../../sim/parts/collections/group-by.ts";
+import { formatDuration } from "../../../../sim/parts/text/duration-text.ts";
 import type { Assembled } from "../prepare/assemble.ts";
 import type { FaultOrigin } from "../prepare/fault-roles.ts";
 import { createGuardResult, expectationVerdict, worstVerdict } from "./case-verdict.ts";
@@ -25,7 +26,14 @@ type FaultEffects = NonNullable<CaseFacts["faultEffects"]>;
 
 /** Lists what each planned fault affected, unless the run ended before the fault did. */
 export function listFaultEffects(
-  { schedule, origins, writtenFaults = 0, emptyFaults = [], phases: { loadEnds } }: Assembled,
+  {
+    schedule,
+    origins,
+    writtenFaults = 0,
+    emptyFaults = [],
+    network,
+    phases: { loadEnds },
+  }: Assembled,
   simulation: Simulation,
 ): FaultEffects {
   const counts = simulation.countFaultEffects();
@@ -52,7 +60,10 @@ export function listFaultEffects(
       fault: describeFault(spec),
       kind: spec.kind,
       affected,
-      ...(affected === 0 && { reason: explainEmptyFault(spec) ?? explain(spec) }),
+      ...(affected === 0 && {
+        reason: explainEmptyFault(spec) ?? explain(spec),
+        advice: suggestChange(spec, network),
+      }),
     };
   });
 }
@@ -68,6 +79,28 @@ function explain(spec: FaultSpec): string {
     packet: `it changed no ${message}`,
     disk: "the machine did not crash with an unflushed write",
     clock: "this database does not use its clients' clocks",
+  }[getFaultKind(spec).family];
+}
+
+/** Returns a change to the scenario that gives the fault an effect. */
+function suggestChange(spec: FaultSpec, { connections }: Assembled["network"]): string {
+  if (explainEmptyFault(spec)) return "raise that value";
+  if (spec.kind === "step-down") return "write step-down: leader, at a time when a leader is up";
+  if (spec.kind === "slow-disk")
+    return "choose a machine that stores data, such as leader, at a time when it receives writes";
+  if (spec.kind === "duplication" && connections)
+    return "set topology.transport to datagrams, because a connection discards duplicates";
+  const [machine] = listFaultTargets(spec);
+  const messages = "message" in spec ? "messages of exactly that kind" : "messages";
+  const traffic = `make it last longer, between running machines that exchange ${messages}`;
+  const running = "choose a machine or a time at which no other fault has stopped its target";
+  return {
+    kill: running,
+    pause: running,
+    cut: traffic,
+    packet: "share" in spec && spec.share !== 1 ? `raise its share or ${traffic}` : traffic,
+    disk: `crash that machine during the fault, and keep its writes unflushed for longer by adding the fault { at: "${formatDuration(spec.from)}", "slow-disk": "${machine}", factor: 1000 }`,
+    clock: "choose a server, such as leader",
   }[getFaultKind(spec).family];
 }
 

@@ -54,7 +54,13 @@ for (const heading of guideSections) {
 
 test("every command in docs/testing-protocols.md belongs to a section that is tested", (t) => {
   // These need a project, so the tests in catalog/user-scenario and commands/explore run them.
-  const sections = [...guideSections, "Roles", "Asynchronous code", "Model checking"];
+  const sections = [
+    ...guideSections,
+    "Roles",
+    "Asynchronous code",
+    "Checking convergence",
+    "Model checking",
+  ];
   t.is(
     sections.map(readGuideSection).flatMap(listCommands).length,
     listCommands(readPage("testing-protocols")).length,

@@ -30,6 +30,28 @@ test("the page's commands find the bugs of the register and of liferaft", async 
   t.is(await runExamples(t, cli, page, 0), 4);
 });
 
+const readGossipFiles = () =>
+  Object.fromEntries(
+    ["gossip.mjs", "gossip-node.mjs"].map((name) => [
+      name,
+      readFileSync(new URL(`example/${name}`, docs), "utf8"),
+    ]),
+  );
+
+test("the example's convergence check fails only for nodes that never communicate", async (t) => {
+  const { cli } = createProject(t, readGossipFiles());
+  t.is(await runExamples(t, cli, readGuideSection("Checking convergence"), 0), 2);
+});
+
+test("replicasConverge tells the author of a protocol that it is DynamoDB's", async (t) => {
+  const files = readGossipFiles();
+  files["gossip.mjs"] = `import { replicasConverge } from "quorate";
+    ${files["gossip.mjs"]!.replace("property: nodesConverge", "property: replicasConverge")}`;
+  const { cli } = createProject(t, files);
+  const { out } = await cli.type("fuzz", "./gossip.mjs", "--seeds", "2", "--jobs", "1");
+  t.regex(out.replace(/\s+/g, " "), /only DynamoDB's replicas.*docs\/example\/gossip\.mjs/);
+});
+
 test("every claim about liferaft discloses the crash that its adapter suppresses", (t) => {
   for (const name of ["../README.md", "validation.md"]) {
     const parts = readFileSync(new URL(name, docs), "utf8").split(/\n(?=[-|\n])/);

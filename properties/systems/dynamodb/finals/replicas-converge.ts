@@ -14,8 +14,9 @@ import {
 import { formatRequestLabel } from "../request-label.ts";
 
 /**
- * A liveness check: after all faults have healed, every replica of a group holds the same items,
- * including rebuilt replicas. A log replica holds no items, so its log is compared instead.
+ * A liveness check for DynamoDB only: after all faults have healed, every replica of a group holds
+ * the same items, including rebuilt replicas. A log replica holds no items, so its log is compared
+ * instead. For your own protocol, adapt the check in `docs/example/gossip.mjs`.
  */
 export const replicasConverge = defineFinalCheck({
   isOfAnyLoad: true,
@@ -30,7 +31,9 @@ export const replicasConverge = defineFinalCheck({
     const groups = listReplicationGroups(world);
     const active = groups.filter(({ idle }) => !idle);
     if (groups.length === 0) {
-      return { verdict: "unknown", checked: 0, reason: "no replica is running" };
+      const reason =
+        "this check reads only DynamoDB's replicas, and none is running; for your own protocol, adapt the check in docs/example/gossip.mjs";
+      return { verdict: "unknown", checked: 0, reason };
     }
     const checked = active.reduce((sum, { views }) => sum + views.length, 0);
     // Idle groups are skipped, because the members of a group that was never written to may not

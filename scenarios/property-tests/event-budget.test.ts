@@ -94,11 +94,11 @@ test("shrinking discards a candidate that exceeds the budget", (t) => {
   const drawn = fc.noBias(fc.nat(1_000)).map((size) => ({
     ...base,
     workload: { rate: size === 0 ? 500 : 20 },
-    faults: [{ at: "200ms", crash: "leader" }],
+    faults: [{ at: "1.5s", crash: "leader" }],
     expect: { maxOutage: "100ms" },
   }));
   t.throws(() => everyScenarioHolds(drawn), { message: /rate: 500/ });
-  t.throws(() => everyScenarioHolds(drawn, { maxEvents: 10_000 }), {
+  t.throws(() => everyScenarioHolds(drawn, { maxEvents: 5_000 }), {
     instanceOf: CheckFailure,
     message: /rate: 20/,
   });

@@ -156,7 +156,17 @@ for (const [version, names] of Object.entries({
   "0.5.0": [...commonFiles, "fuzz.json", "gsi-backlog.json", "quiet-router.json"],
   // 0.6.0 skipped a demonstration's control runs for another workload, but not for another setting.
   "0.6.0": [...commonFiles, "fuzz.json", "other-workload.json", "other-setting.json"],
-  "0.7.0": [...commonFiles, "fuzz.json", "other-setting.json", "changed-copy.json"],
+  "0.7.0": [
+    ...commonFiles,
+    "fuzz.json",
+    "other-setting.json",
+    "changed-copy.json",
+    // 0.7.0 ended these runs at a deadline, which it moved or waived for some faults.
+    "hidden-bug.json",
+    "late-probe.json",
+    "clock-back.json",
+    "delayed-deadlines.json",
+  ],
 }))
   for (const name of names) {
     test(`a file of ${version} replays identically in any directory: ${name} [check]`, async (t) => {

@@ -93,6 +93,8 @@ export interface Finding {
   /** The number of violations, if the check counts them. */
   readonly count?: number;
   readonly anomaly?: FoundAnomaly;
+  /** How long after its estimated deadline a built-in guarantee was first seen to hold, in µs. */
+  readonly lateBy?: number;
   /** The item whose history shows the violation. */
   readonly key?: string;
   /** The time of the first violation. */

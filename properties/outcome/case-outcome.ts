@@ -215,9 +215,10 @@ export function findEarlyStop({ properties }: MeasuredCase): Label | undefined {
   const names = properties.filter(({ verdict }) => verdict !== "holds").map(({ name }) => name);
   if (names.includes("assertions"))
     return { tone: "bad", text: "run stopped by a failed assertion" };
-  return names.includes("runs to its end")
-    ? { tone: "unknown", text: "run stopped early, result unknown" }
-    : undefined;
+  if (!names.includes("runs to its end")) return undefined;
+  return properties.some(({ expected, verdict }) => expected === "holds" && verdict === "broken")
+    ? { tone: "bad", text: "run stopped early, after a check had failed" }
+    : { tone: "unknown", text: "run stopped early, result unknown" };
 }
 
 /** Returns the text that replaces the cells of a stopped case. It includes a loss that is already known. */

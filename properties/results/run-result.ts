@@ -52,6 +52,8 @@ export interface PropertyResult extends CheckDescription {
   /** The number of violations, if the check counts them. */
   readonly count?: number;
   readonly anomaly?: FoundAnomaly;
+  /** How long after its estimated deadline a built-in guarantee was first seen to hold, in µs. */
+  readonly lateBy?: number;
   /** The time of the first violation, in microseconds. */
   readonly at: number | undefined;
   /** The request numbers of the operations that show the violation. */

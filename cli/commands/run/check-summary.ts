@@ -12,7 +12,12 @@ import type {
   RunResult,
 } from "../../../properties/results/run-result.ts";
 import type { SkipCause, SkippedCheck } from "../../../properties/results/verdict.ts";
-import { countOf, countText, instantText } from "../../../sim/parts/text/number-text.ts";
+import {
+  countOf,
+  countText,
+  instantText,
+  lengthText,
+} from "../../../sim/parts/text/number-text.ts";
 import { indented, type Paint, renderParagraph, verdictSymbols } from "../../terminal/terminal.ts";
 
 const skipWordings: Readonly<Record<SkipCause | "long-wait", string>> = {
@@ -68,6 +73,19 @@ export function summarizeChecks({ cases }: Pick<RunResult, "cases">): string {
   return `${[...results, skips].join(", ")}. Details: --verbose`;
 }
 
+/** Names the guarantee that held longest after its estimated deadline, if any was late. */
+export function describeLateRecovery(result: RunResult): string | undefined {
+  const [latest] = result.cases
+    .flatMap((each) => each.properties.map((check) => ({ each, check, delay: check.lateBy ?? 0 })))
+    .sort((one, other) => other.delay - one.delay);
+  if (!latest?.delay) return undefined;
+  const { each, check, delay } = latest;
+  return `Late recovery: "${getCheckLabel(check)}" held ${lengthText(delay)} later than estimated${describeScope(result, each)}.`;
+}
+
+const describeScope = (result: RunResult, each: CaseResult): string =>
+  result.cases.length === 1 ? "" : `, in the case "${getCaseLabel(result, each)}"`;
+
 /** Lost writes are counted even where the system does not guarantee that there are none. */
 function listUnmeasured(result: CaseResult) {
   const { acknowledged, checked } = getCaseFacts(result).writes;
@@ -81,7 +99,7 @@ export function renderFailedChecks(result: RunResult, paint: Paint, width: numbe
   const blocks = result.cases.flatMap((each) => {
     const unexpected = each.properties.filter(({ expected, verdict }) => verdict !== expected);
     const failed = unexpected.filter(({ verdict }) => verdict === "broken");
-    const scope = result.cases.length === 1 ? "" : `, in the case "${getCaseLabel(result, each)}"`;
+    const scope = describeScope(result, each);
     return (failed.length > 0 ? failed : unexpected.slice(0, 1)).map((check) => {
       const verdict = check.verdict === "broken" ? "broken" : "unknown";
       const label = getCheckLabel(check, result.lead);

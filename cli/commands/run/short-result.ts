@@ -18,7 +18,7 @@ import {
 } from "../../terminal/terminal.ts";
 import { listCaseNotes } from "./case-notes.ts";
 import { listCaseRows } from "./case-rows.ts";
-import { renderFailedChecks, summarizeChecks } from "./check-summary.ts";
+import { describeLateRecovery, renderFailedChecks, summarizeChecks } from "./check-summary.ts";
 
 export interface ShortLayout {
   readonly paint: Paint;
@@ -43,7 +43,9 @@ export function renderShortResult(result: RunResult, layout: ShortLayout): strin
     ...describeFaults(result).map((text) => renderParagraph(text, width)),
     ...warnings.map((text) => renderParagraph(`warning: ${text}`, width, paint.verdict.unknown)),
   ].join("");
-  const checks = renderParagraph(summarizeChecks(result), width);
+  const checks = [describeLateRecovery(result), summarizeChecks(result)]
+    .map((text) => (text ? renderParagraph(text, width) : ""))
+    .join("");
   const failedChecks = renderFailedChecks(result, paint, width);
   const explanation = result.explanation ? renderParagraph(result.explanation, width) : "";
   const joinBlocks = (table: string, notes: string): string =>

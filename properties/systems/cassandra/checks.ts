@@ -11,6 +11,7 @@ import type { Row, Share } from "../../../sim/systems/cassandra/rows.ts";
 import { recordDiskBacklog } from "../../checks/exemptions/disk-backlog.ts";
 import { boundClockSkew } from "../../checks/exemptions/reordered-writes.ts";
 import { maxStamps } from "../../conflict-examples/key-history.ts";
+import { withEstimatedDeadlines } from "../../contracts/estimated-deadlines.ts";
 import { groupByRole } from "../../contracts/fault-target-checks.ts";
 import type { RunConditions } from "../../contracts/guarantee.ts";
 import { listQueriedIndexes } from "../../contracts/index-definition.ts";
@@ -157,7 +158,7 @@ export const highlights: readonly Highlight[] = [
 ];
 
 /** The checks for Cassandra, which does not guarantee a single order of reads and writes. */
-export const cassandraChecks: SystemChecks = {
+export const cassandraChecks: SystemChecks = withEstimatedDeadlines({
   getTitle: () => "Cassandra",
   invariants: [
     cassandraWritesMeetConsistencyLevel,
@@ -238,4 +239,4 @@ export const cassandraChecks: SystemChecks = {
     })[kind],
   messageGroup,
   highlights,
-};
+});

@@ -13,7 +13,7 @@ import type { SimTime } from "../../../sim/kernel/time.ts";
 import type { RequestId } from "../../../sim/parts/requests/operation.ts";
 import { formatDuration } from "../../../sim/parts/text/duration-text.ts";
 import type { Config } from "../../../sim/systems/cassandra/settings.ts";
-import { allowForDiskBacklog } from "../../checks/exemptions/disk-backlog.ts";
+import { addReleasedBacklog, getReleasedSkew } from "../../checks/exemptions/released-delays.ts";
 import {
   boundClockSkew,
   delayCompletion,
@@ -286,7 +286,7 @@ export function explainDivergence(run: RunConditions): string | undefined {
 
 export function getConvergenceDueTime(run: RunConditions): number {
   const config = getConfig(run);
-  const from = allowForDiskBacklog(
+  const from = addReleasedBacklog(
     run,
     Math.max(run.loadEnds, getTracker(run.world).ring.changedAt),
   );
@@ -319,11 +319,8 @@ export function explainUnavailability(run: RunConditions): string | undefined {
 }
 
 export const getReplayDueTime = (run: RunConditions): number =>
-  allowForDiskBacklog(run, run.loadEnds) +
-  computeReplayTime(getConfig(run)) +
-  boundClockSkew(run.faults);
+  addReleasedBacklog(run, run.loadEnds) + computeReplayTime(getConfig(run)) + getReleasedSkew(run);
 
-/** Timeouts use the wall clock in this model, so a clock that steps back postpones them. */
 export const getTimeoutDueTime = (run: RunConditions): number =>
-  allowForDiskBacklog(run, run.loadEnds) +
-  Math.max(computeRecoveryTime(getConfig(run)), boundClockSkew(run.faults));
+  addReleasedBacklog(run, run.loadEnds) +
+  Math.max(computeRecoveryTime(getConfig(run)), getReleasedSkew(run));

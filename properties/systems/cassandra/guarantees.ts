@@ -3,8 +3,8 @@
 import { isWrite, type Operation } from "../../../sim/client/history.ts";
 import { clientDriver } from "../../../sim/systems/cassandra/driver/client-driver.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
-import { allowForDiskBacklog } from "../../checks/exemptions/disk-backlog.ts";
 import { exemptEachItem, toItemLoss } from "../../checks/exemptions/item-exemptions.ts";
+import { addReleasedBacklog } from "../../checks/exemptions/released-delays.ts";
 import { acknowledgedWritesSurvive } from "../../checks/histories/acknowledged-writes-survive.ts";
 import { linearizable } from "../../checks/histories/linearizable.ts";
 import { noLostUpdates } from "../../checks/histories/no-lost-updates.ts";
@@ -171,7 +171,7 @@ export const cassandraGuarantees: readonly Guarantee[] = [
 function getServiceDueTime(run: RunConditions): number {
   const { config } = getTracker(run.world).setup;
   const healed = getHealingTime(run);
-  const recovered = allowForDiskBacklog(run, healed) + computeRecoveryTime(config);
+  const recovered = addReleasedBacklog(run, healed) + computeRecoveryTime(config);
   if (run.marks.has("driver-disconnected")) return recovered + computeReconnectTime(config, healed);
   return mayHaveOnlyBrokenConnections(run)
     ? recovered + config.heartbeatInterval + computeReconnectTime(config, 0)

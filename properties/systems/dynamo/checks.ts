@@ -8,6 +8,7 @@ import { getHomeReplicas, preferenceList } from "../../../sim/systems/dynamo/pre
 import { recordDiskBacklog } from "../../checks/exemptions/disk-backlog.ts";
 import { explainLyingDisk } from "../../checks/exemptions/disk-exemptions.ts";
 import { maxStamps } from "../../conflict-examples/key-history.ts";
+import { withEstimatedDeadlines } from "../../contracts/estimated-deadlines.ts";
 import { groupByRole } from "../../contracts/fault-target-checks.ts";
 import type { World } from "../../contracts/property.ts";
 import type { Highlight, RoleStatus, SystemChecks } from "../../contracts/system-checks.ts";
@@ -76,7 +77,7 @@ const readFinalState: NonNullable<SystemChecks["readFinalState"]> = ({ world, fa
 };
 
 /** The checks for Dynamo, which does not guarantee a single order of reads and writes. */
-export const dynamoChecks: SystemChecks = {
+export const dynamoChecks: SystemChecks = withEstimatedDeadlines({
   getTitle: () => "Dynamo",
   invariants: [
     dynamoWritesReachWDisks,
@@ -146,7 +147,7 @@ export const dynamoChecks: SystemChecks = {
     })[kind],
   messageGroup,
   highlights,
-};
+});
 
 /** Records the vector clock of each write, or its timestamp if the last writer wins. */
 function recordDynamoVersions(): VersionRecorder {

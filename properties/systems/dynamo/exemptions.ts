@@ -4,11 +4,9 @@
  * "ring-joined". `config.copies`, `config.reads` and `config.writes` are N, R and W.
  */
 
-import { predates } from "../../../sim/kernel/model-version.ts";
 import { node } from "../../../sim/systems/dynamo/node.ts";
 import type { NodeSetup } from "../../../sim/systems/dynamo/state.ts";
 import type { Version } from "../../../sim/systems/dynamo/versions.ts";
-import { allowForDiskBacklog } from "../../checks/exemptions/disk-backlog.ts";
 import { listLossyDisks } from "../../checks/exemptions/disk-exemptions.ts";
 import {
   dropEarlierDiskFaults,
@@ -16,6 +14,7 @@ import {
   type ItemLoss,
   keepFaultsOf,
 } from "../../checks/exemptions/item-exemptions.ts";
+import { addReleasedBacklog, getReleasedSkew } from "../../checks/exemptions/released-delays.ts";
 import {
   boundClockSkew,
   delayCompletion,
@@ -41,18 +40,17 @@ const explainLostFlushedWrites = (run: RunConditions): string | undefined =>
 /** The time by which the ring is known and all hints are delivered. */
 export function getRecoveryDueTime(run: RunConditions): number {
   const { config, machines, joinTimes } = getSetup(run);
-  const recovered = allowForDiskBacklog(run, run.loadEnds) + dynamoTiming(run.settings).recovery;
+  const recovered = addReleasedBacklog(run, run.loadEnds) + dynamoTiming(run.settings).recovery;
   if (!run.marks.has("ring-joined")) return recovered;
   const lastJoin = joinTimes ? Math.max(...Object.values(joinTimes)) : config.joinAfter;
-  const joinDelay = Math.max(0, lastJoin + boundClockSkew(run.faults) - run.loadEnds);
+  const joinDelay = Math.max(0, lastJoin + getReleasedSkew(run) - run.loadEnds);
   return recovered + joinDelay + computeGossipTime(config, machines.length);
 }
 
-/** A final read can be the first to use a half-open connection, and so mark a healthy peer as failed. */
+/** Only 0.7.0 allowed for a final read that marks a healthy peer as failed. */
 export function getPeerRecoveryDueTime(run: RunConditions): number {
-  const failedAt = predates(run.modelVersion, "0.7.0")
-    ? undefined
-    : run.lastMarked.get("peer-failed");
+  if (run.modelVersion !== "0.7.0") return getRecoveryDueTime(run);
+  const failedAt = run.lastMarked.get("peer-failed");
   const { peerProbeInterval, peerTimeout } = getSetup(run).config;
   const probedAt =
     Math.min(failedAt ?? -Infinity, run.plannedEnd) + peerProbeInterval + peerTimeout;

@@ -2,8 +2,8 @@
 
 import { getIncrementWeight } from "../../../sim/client/workload/mix.ts";
 import { isRecorded, type Workload } from "../../../sim/client/workload/workload.ts";
-import { allowForDiskBacklog } from "../../checks/exemptions/disk-backlog.ts";
 import { exemptEachItem, toItemLoss } from "../../checks/exemptions/item-exemptions.ts";
+import { addReleasedBacklog } from "../../checks/exemptions/released-delays.ts";
 import { acknowledgedWritesSurvive } from "../../checks/histories/acknowledged-writes-survive.ts";
 import { noStaleGets } from "../../checks/histories/no-stale-reads.ts";
 import { recoversAfterHealing } from "../../checks/histories/recovers-after-healing.ts";
@@ -101,7 +101,7 @@ export const dynamoGuarantees: readonly Guarantee[] = [
     property: recoversAfterHealing,
     scope: "Holds for any R and W, under all faults.",
     dueAt: (run) =>
-      allowForDiskBacklog(run, getHealingTime(run)) + dynamoTiming(run.settings).recovery,
+      addReleasedBacklog(run, getHealingTime(run)) + dynamoTiming(run.settings).recovery,
   },
   dynamoProgress,
 ];

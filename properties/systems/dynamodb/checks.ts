@@ -26,6 +26,7 @@ import { soleTable } from "../../../sim/systems/dynamodb/tables.ts";
 import { transactionCoordinator } from "../../../sim/systems/dynamodb/transactions/coordinator.ts";
 import { explainLyingDisk } from "../../checks/exemptions/disk-exemptions.ts";
 import { noStaleRowsInQueries } from "../../checks/histories/no-stale-rows-in-queries.ts";
+import { withEstimatedDeadlines } from "../../contracts/estimated-deadlines.ts";
 import {
   type FaultTargetChecks,
   groupByRole,
@@ -191,7 +192,7 @@ const faultTargets: FaultTargetChecks = {
   nameLeader,
 };
 
-export const dynamodbChecks: SystemChecks = {
+export const dynamodbChecks: SystemChecks = withEstimatedDeadlines({
   getTitle: () => "DynamoDB",
   invariants,
   invariantExemptions,
@@ -244,7 +245,7 @@ export const dynamodbChecks: SystemChecks = {
     hasMember: ({ role, setup }) => role === replica && (setup as ReplicaSetup).node === undefined,
     environment: createGroupEnvironment,
   },
-};
+});
 
 const createPathRecorder = ({ observer, traffic }: ReturnType<typeof recordPath>): Recorder => ({
   observer,

@@ -1,6 +1,5 @@
 /** What DynamoDB guarantees, at which consistency level and under which faults. */
 
-import { predates } from "../../../sim/kernel/model-version.ts";
 import { archive } from "../../../sim/systems/dynamodb/archive/archive.ts";
 import { storageNode } from "../../../sim/systems/dynamodb/storage-node/storage-node.ts";
 import { streamConsumer } from "../../../sim/systems/dynamodb/streams/consumer/consumer.ts";
@@ -26,7 +25,6 @@ import {
 } from "./background-work.ts";
 import {
   anyOf,
-  blockedFinalReads,
   drainedGroup,
   expiredRecords,
   explainLoss,
@@ -51,7 +49,12 @@ import { replicationGroupsCoverAllKeys } from "./finals/replication-groups-cover
 import { routesConverge } from "./finals/routes-converge.ts";
 import { streamConsumersMatchTables } from "./finals/stream-consumers-match-tables.ts";
 import { dynamodbProgress } from "./progress.ts";
-import { dynamodbTiming } from "./timing.ts";
+import {
+  findPostponedRecovery,
+  releasedBlockedReads,
+  releasedLateGroup,
+  releasedLateReplica,
+} from "./released-exemptions.ts";
 
 /** True if the run has a cluster of storage nodes rather than a single replication group. */
 const isFleet = ({ world }: RunConditions): boolean => world.instancesOf(storageNode).length > 0;
@@ -104,35 +107,9 @@ const strongScope =
 const healedScope =
   "after faults have healed, unless a disk lost flushed writes or a group lost two disks at once";
 
-/**
- * A replica measures its timeouts on its own clock, so a long step backward postpones its return to
- * the group. The run still waits until convergence is due.
- */
-function findPostponedRecovery({ faults, settings }: RunConditions): number {
-  const { failover, recovery } = dynamodbTiming(settings);
-  const ends = faults.flatMap((fault) =>
-    fault.kind === "clock-jump" && fault.machine.startsWith("storage-") && -fault.by > failover
-      ? fault.from - fault.by + recovery
-      : [],
-  );
-  return Math.max(...ends);
-}
-
-function explainPostponedTimeouts(run: RunConditions): string | undefined {
-  const { now } = run.world;
-  return now < findPostponedRecovery(run) && now >= getConvergenceDueTime(run)
-    ? "a clock stepped so far back that a replica's timeouts had not expired when the run ended"
-    : undefined;
-}
-
-/** Final reads, GSIs and streams all wait for a group to recover. */
-const lateGroupExemption = anyOf(recoveryExemption, (run) =>
-  predates(run.modelVersion, "0.7.0") ? undefined : explainPostponedTimeouts(run),
-);
-
 const afterHealing = {
   scope: healedScope,
-  exemption: anyOf(recoveryExemption, explainPostponedTimeouts),
+  exemption: anyOf(recoveryExemption, releasedLateReplica),
   dueAt: getConvergenceDueTime,
 };
 
@@ -189,13 +166,13 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
       "Applies to archived logs, under any faults except disks that lose flushed writes and the loss of the archive.",
     isRelevant: ({ world }) =>
       world.instancesOf(archive).some(({ state }) => state.segments.size > 0),
-    exemption: anyOf(unsafeQuorum, lostOnlyCopy, explainPostponedTimeouts),
+    exemption: anyOf(unsafeQuorum, lostOnlyCopy, releasedLateReplica),
   },
   {
     kind: "recovery",
     property: recoversAfterHealing,
     scope: healedScope,
-    exemption: anyOf(lateGroupExemption, blockedFinalReads),
+    exemption: anyOf(recoveryExemption, releasedLateGroup, releasedBlockedReads),
   },
   { kind: "recovery", property: groupsRecover, ...afterHealing },
   {
@@ -226,7 +203,7 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     property: indexesConverge,
     scope: `GSIs; ${healedScope}`,
     isRelevant: hasTable(({ indexes = [] }) => indexes.some(isGlobal)),
-    exemption: lateGroupExemption,
+    exemption: anyOf(recoveryExemption, releasedLateGroup),
     dueAt: getConvergenceDueTime,
   },
   {
@@ -235,11 +212,12 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     scope: `Applies to global tables. It holds ${healedScope}.`,
     isRelevant: hasGlobalTable,
     exemption: anyOf(recoveryExemption, lostOnlyCopy, expiredRecords),
-    // Final reads that did not wait would take a write that is still on its way for a lost one.
     dueAt: (run) =>
-      predates(run.modelVersion, "0.7.0")
-        ? getConvergenceDueTime(run)
-        : Math.max(getConvergenceDueTime(run), findPostponedRecovery(run)),
+      Math.max(
+        getConvergenceDueTime(run),
+        run.modelVersion === "0.7.0" ? findPostponedRecovery(run) : 0,
+      ),
+    // Final reads that did not wait would take a write that is still on its way for a lost one.
     precedesFinalReads: true,
   },
   {
@@ -248,7 +226,13 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     scope: `Applies to up to two correct consumers per stream. It holds ${healedScope}.`,
     isRelevant: ({ world }) =>
       world.instancesOf(streamConsumer).some(({ state }) => state.setup.replication === undefined),
-    exemption: anyOf(lateGroupExemption, lostOnlyCopy, expiredRecords, limitedConsumers),
+    exemption: anyOf(
+      recoveryExemption,
+      releasedLateGroup,
+      lostOnlyCopy,
+      expiredRecords,
+      limitedConsumers,
+    ),
     dueAt: getConvergenceDueTime,
     covers: ["consumers-caught-up"],
   },

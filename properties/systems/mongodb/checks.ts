@@ -12,6 +12,7 @@ import {
   maxClockDivergence,
 } from "../../checks/exemptions/clock-exemptions.ts";
 import { explainLyingDisk } from "../../checks/exemptions/disk-exemptions.ts";
+import { withEstimatedDeadlines } from "../../contracts/estimated-deadlines.ts";
 import { groupByRole } from "../../contracts/fault-target-checks.ts";
 import type { InvariantExemption } from "../../contracts/guarantee.ts";
 import type { SystemChecks } from "../../contracts/system-checks.ts";
@@ -78,7 +79,7 @@ const explainSlowClock: InvariantExemption["exemption"] = (run, failedAt) => {
     : undefined;
 };
 
-export const mongodbChecks: SystemChecks = {
+export const mongodbChecks: SystemChecks = withEstimatedDeadlines({
   getTitle: () => "MongoDB",
   invariants: [
     mongodbWritesMeetWriteConcern,
@@ -134,4 +135,4 @@ export const mongodbChecks: SystemChecks = {
     colocatesIndexes: true,
   },
   ...pictures,
-};
+});

@@ -1,9 +1,8 @@
 /** How long MongoDB may take to fail over and to recover. */
 
-import { predates } from "../../../sim/kernel/model-version.ts";
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
 import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
-import { boundSlowFlushes } from "../../checks/exemptions/disk-exemptions.ts";
+import { addReleasedFlushes } from "../../checks/exemptions/released-delays.ts";
 import type { RunConditions, SettingValues } from "../../contracts/guarantee.ts";
 import type { Timing } from "../../contracts/timing.ts";
 
@@ -34,22 +33,22 @@ export function mongodbTiming(settings: SettingValues): Timing {
   };
 }
 
-/** A graceful shutdown or a slow flush can outlast its fault, and recovery begins only afterward. */
+/** A graceful shutdown can outlast its fault, and recovery begins only afterward. */
 export function getDueTime(run: RunConditions, from: number): number {
   const { faults, settings } = run;
   const shutdown = parseDuration(settings.shutdownTimeout!)!;
   const shutdowns = faults.flatMap((fault) =>
     fault.kind === "restart" ? fault.from + shutdown : [],
   );
-  return Math.max(from, boundSlowFlushes(run), ...shutdowns) + mongodbTiming(settings).recovery;
+  return Math.max(addReleasedFlushes(run, from), ...shutdowns) + mongodbTiming(settings).recovery;
 }
 
 /** The default of `secondaryCatchUpPeriodSecs` in replSetStepDown. */
 const catchUpPeriod = seconds(10);
 
-/** A primary that is asked to step down and finds no successor accepts no write for a while. */
+/** Only 0.7.0 allowed for a step-down that finds no successor and blocks writes for a while. */
 export function getConvergenceDueTime(run: RunConditions): number {
-  const stepDowns = (predates(run.modelVersion, "0.7.0") ? [] : run.faults).flatMap((fault) =>
+  const stepDowns = (run.modelVersion === "0.7.0" ? run.faults : []).flatMap((fault) =>
     fault.kind === "step-down" ? fault.from + catchUpPeriod : [],
   );
   return getDueTime(run, Math.max(run.loadEnds, ...stepDowns));

@@ -5,6 +5,7 @@ import { server } from "../../../sim/systems/relational/server.ts";
 import type { ServerSetup } from "../../../sim/systems/relational/state.ts";
 import { keepRecentClockFaults } from "../../checks/exemptions/clock-exemptions.ts";
 import { explainLyingDisk } from "../../checks/exemptions/disk-exemptions.ts";
+import { withEstimatedDeadlines } from "../../contracts/estimated-deadlines.ts";
 import { groupByRole } from "../../contracts/fault-target-checks.ts";
 import type { SystemChecks } from "../../contracts/system-checks.ts";
 import { describeRelationalCopies } from "./copies.ts";
@@ -24,7 +25,7 @@ import { recordRelational } from "./metrics.ts";
 import { recordReplicaLag } from "./replica-lag.ts";
 import * as pictures from "./visualization.ts";
 
-export const relationalChecks: SystemChecks = {
+export const relationalChecks: SystemChecks = withEstimatedDeadlines({
   getTitle: ({ engine }) => (engine === "mysql" ? "MySQL" : "PostgreSQL"),
   invariants: [
     relationalCommitsMeetDurabilityLevel,
@@ -92,4 +93,4 @@ export const relationalChecks: SystemChecks = {
     colocatesIndexes: true,
   },
   ...pictures,
-};
+});

@@ -5,13 +5,13 @@
 
 import { isWrite, type Operation } from "../../../sim/client/history.ts";
 import { getFaultEnd } from "../../../sim/faults/schedule.ts";
-import { predates } from "../../../sim/kernel/model-version.ts";
 import { type Duration, seconds } from "../../../sim/kernel/time.ts";
 import { recordsBetween } from "../../../sim/parts/replication/replicated-log.ts";
 import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import { server } from "../../../sim/systems/relational/server.ts";
-import { boundSlowFlushes, explainLyingDisk } from "../../checks/exemptions/disk-exemptions.ts";
+import { explainLyingDisk } from "../../checks/exemptions/disk-exemptions.ts";
 import { dropEarlierDiskFaults, exemptEachItem } from "../../checks/exemptions/item-exemptions.ts";
+import { addReleasedFlushes } from "../../checks/exemptions/released-delays.ts";
 import { acknowledgedWritesSurvive } from "../../checks/histories/acknowledged-writes-survive.ts";
 import { linearizable, linearizableGivenLog } from "../../checks/histories/linearizable.ts";
 import { recoversAfterHealing } from "../../checks/histories/recovers-after-healing.ts";
@@ -163,11 +163,11 @@ export const relationalGuarantees: readonly Guarantee[] = [
 ];
 
 const getDueTime = (run: RunConditions, from: number): number =>
-  Math.max(from, boundSlowFlushes(run)) + relationalTiming(run.settings).recovery;
+  addReleasedFlushes(run, from) + relationalTiming(run.settings).recovery;
 
-/** A standby measures its replay delay on its own clock, so a step backward postpones the replay. */
+/** Only 0.7.0 allowed for a clock step that postpones a delayed standby's replay. */
 function findPostponedReplay({ faults, settings, modelVersion }: RunConditions): number {
-  if (parseDuration(settings.applyDelay!) === 0 || predates(modelVersion, "0.7.0")) return 0;
+  if (modelVersion !== "0.7.0" || parseDuration(settings.applyDelay!) === 0) return 0;
   const ends = faults.flatMap((each) => (each.kind === "clock-jump" ? each.from - each.by : []));
   return Math.max(0, ...ends);
 }

@@ -129,6 +129,8 @@ function runScript(
     const scripted = scriptedScenario(scenario, target.chosen, script, property, recorder);
     const { chosen, name, assembled } = prepare(scripted, { seed, changes })[0]!;
     const phases = { ...assembled.phases, end: Math.min(assembled.phases.end, stopAt) as Duration };
+    // Only a complete run pays for the wait that confirms a failed recovery.
+    if (Number.isFinite(stopAt)) phases.hasStrictDeadlines = true;
     const system = Number.isFinite(stopAt)
       ? withSingleCheck(assembled.system, property)
       : assembled.system;

@@ -33,6 +33,7 @@ import { measureAvailability } from "./availability-metrics.ts";
 import { type CaseVerdict, runFinalChecks } from "./case-verdict.ts";
 import { listFaultEffects, listFaultWarnings } from "./fault-effects.ts";
 import { createOutageScopes, listNetworkSides } from "./outage-scopes.ts";
+import { listOverdueFindings } from "./overdue-findings.ts";
 import { countMissedEntries } from "./required-expectations.ts";
 import { summarizeCase } from "./result-summary.ts";
 import { collectSystemMetrics, measureCase, measureFinalCopies } from "./run-metrics.ts";
@@ -99,6 +100,7 @@ export function inspectFinalState(
     guarantees,
     explainNoGuarantee,
     historyFindings,
+    overdueFindings: listOverdueFindings([...expect, ...guarantees], watch, isComplete),
     invariants,
     hasLocalVersions,
     ...(finalFindings && { finals: finalFindings }),

@@ -44,6 +44,7 @@ export interface CaseEvidence {
   readonly finals?: FinalFindings;
   /** Results of the history checks that have already run. */
   readonly historyFindings?: ReadonlyMap<Property, Finding>;
+  readonly overdueFindings?: ReadonlyMap<Property, Finding>;
   /** How many times each coverage mark was reached. */
   readonly marks: ReadonlyMap<string, number>;
   readonly measures: Measures;
@@ -234,7 +235,7 @@ export function worstVerdict(verdicts: readonly Verdict[]): Verdict {
  */
 function evaluateExpectation(expectation: Expectation, evidence: CaseEvidence): PropertyResult[] {
   const { property, expected: expectedVerdict, because: expectedReason } = expectation;
-  const finding = evaluateCheck(property, evidence);
+  const finding = evidence.overdueFindings?.get(property) ?? evaluateCheck(property, evidence);
   const notGuaranteed = findStanding(property, finding, evidence);
   const toRow = (check: Parameters<typeof toPropertyResult>[0], result: Finding) =>
     toPropertyResult(check, result, expectedVerdict, expectedReason, notGuaranteed);

@@ -70,7 +70,7 @@ export function selectChecks(
   const exemptionStarts = new Map<Guarantee, number | undefined>();
   const findExemption = (each: Guarantee): Skip | undefined => {
     if (exemptions.has(each)) return exemptions.get(each);
-    const skip = explainExemption(each, run);
+    const skip = watch.overdue.has(each) ? undefined : explainExemption(each, run);
     const start = skip && findExemptionStart(each, run);
     exemptionStarts.set(each, start);
     exemptions.set(each, start !== undefined && failsBefore(start, each) ? undefined : skip);

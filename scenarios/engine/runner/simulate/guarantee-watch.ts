@@ -1,10 +1,11 @@
 /**
  * Polls a system's guarantees of convergence and recovery after the workload, to decide when the
- * final reads may start and when the run may end. Each guarantee has a deadline, after which it
- * must hold. The run waits until the guarantee holds or its deadline passes, and abandons it if the
- * deadline is too far away.
+ * final reads may start and when the run may end. The run waits until a guarantee holds or its
+ * deadline passes, and abandons it if the deadline is too far away. If the deadline is an estimate,
+ * the run continues beyond it to confirm a failure.
  */
 
+import { hasEstimatedDeadline } from "../../../../properties/contracts/estimated-deadlines.ts";
 import {
   type Guarantee,
   getHealingTime,
@@ -29,6 +30,7 @@ import type { Duration, SimTime } from "../../../../sim/kernel/time.ts";
 import { isBrokenOnPurpose } from "../../overrides/under-random-faults.ts";
 import type { Case } from "../../scenario.ts";
 import type { Assembled } from "../prepare/assemble.ts";
+import { OverdueGuarantee } from "./overdue-guarantee.ts";
 import { watchProgress } from "./progress-watch.ts";
 
 export type Observations = Pick<RunConditions, "history" | "world" | "marks" | "lastMarked">;
@@ -36,6 +38,11 @@ export type Observations = Pick<RunConditions, "history" | "world" | "marks" | "
 export class GuaranteeWatch {
   /** The guarantees that could not be checked, because the wait for them would be too long. */
   readonly abandoned = new Set<Guarantee>();
+  /**
+   * The guarantees that applied and failed at an estimated deadline. No later exemption counts,
+   * because the wait itself could cause one, for example by outlasting a retention period.
+   */
+  readonly overdue = new Map<Guarantee, OverdueGuarantee>();
   /** The results of the checks of the final state, as of the last poll. */
   readonly findings = new Map<Property, Finding>();
   /** `watchProgress` fills this in during the workload. */
@@ -48,8 +55,8 @@ export class GuaranteeWatch {
   private readonly assembled: Assembled;
   private readonly observe: () => Observations;
   private readonly guarantees: readonly Guarantee[];
-  /** The checks of the final state that held at some poll. */
-  private readonly everHeld = new Set<Guarantee>();
+  /** The last poll at which each check held. */
+  private readonly heldAt = new Map<Guarantee, number>();
   private finalReadsAt: number;
   /** Excludes the wait for convergence, which would otherwise keep postponing its own deadline. */
   private plannedReadsAt: number;
@@ -97,6 +104,8 @@ export class GuaranteeWatch {
       const deadline = this.getDeadline(guarantee, run);
       if (isHistoryCheck)
         this.plannedReadsAt = Math.max(this.plannedReadsAt, Math.min(deadline, finalReadsAt));
+      else if (this.needsConfirmation(guarantee, finalReadsAt >= deadline))
+        return this.confirm(guarantee, deadline, run);
       if (finalReadsAt >= deadline || !applies(guarantee, run)) return true;
       // A history check examines the final reads themselves, so they wait for its deadline.
       if (this.waits && !isDueTooLate(deadline, run))
@@ -106,7 +115,16 @@ export class GuaranteeWatch {
     });
   }
 
-  /** Whether the run may end: each final-state check holds, is past its deadline or is abandoned. */
+  /** Whether the final reads have shown no recovery yet, and the run still waits for one. */
+  awaitsFinalReads(): boolean {
+    return this.guarantees.some((each) => {
+      if (each.property.kind !== "history") return false;
+      if (!this.needsConfirmation(each, !this.abandoned.has(each))) return false;
+      return !this.confirm(each, this.finalReadsAt, this.describeRun());
+    });
+  }
+
+  /** Whether the run may end: each final-state check holds, has finally failed or is abandoned. */
   isQuiet(): boolean {
     const run = this.updateProgress();
     this.findings.clear();
@@ -115,6 +133,8 @@ export class GuaranteeWatch {
       if (each.property.kind !== "final") return true;
       this.abandoned.delete(each);
       const deadline = this.getDeadline(each, run);
+      if (this.needsConfirmation(each, run.world.now >= deadline))
+        return this.confirm(each, deadline, run);
       if (run.world.now >= deadline || !applies(each, run) || this.poll(each, run)) return true;
       if (!this.waits || isDueTooLate(deadline, run)) this.abandoned.add(each);
       return this.abandoned.has(each);
@@ -133,7 +153,7 @@ export class GuaranteeWatch {
         applies(each, run) &&
         !this.poll(each, run),
     );
-    return failing.length > 0 && failing.every((each) => this.everHeld.has(each));
+    return failing.length > 0 && failing.every((each) => this.heldAt.has(each));
   }
 
   describeRun(): RunConditions {
@@ -183,14 +203,44 @@ export class GuaranteeWatch {
     );
   }
 
-  /** Runs a check of the final state and records its result. An unknown result counts as passing. */
+  private needsConfirmation(guarantee: Guarantee, isDue: boolean): boolean {
+    const { system, phases } = this.assembled;
+    if (!this.waits || phases.hasStrictDeadlines) return false;
+    return (
+      (isDue || this.overdue.has(guarantee)) &&
+      hasEstimatedDeadline(guarantee, getSystemChecks(system))
+    );
+  }
+
+  /** Polls a guarantee that is due, and returns false if the run must keep waiting for it. */
+  private confirm(guarantee: Guarantee, deadline: number, run: RunConditions): boolean {
+    if (!this.overdue.has(guarantee) && !applies(guarantee, run)) return true;
+    const finding = this.evaluate(guarantee, run);
+    if (finding.verdict !== "broken") return true;
+    const { now } = run.world;
+    // The decision on the final reads is made shortly before they are due.
+    if (!this.overdue.has(guarantee) && now >= deadline) {
+      const dueAt = Math.max(deadline, this.heldAt.get(guarantee) ?? 0);
+      this.overdue.set(guarantee, new OverdueGuarantee(dueAt, finding, now));
+    }
+    return this.overdue.get(guarantee)?.hasWaitEnded(deadline, run) ?? false;
+  }
+
+  /** An unknown result counts as passing. */
   private poll(guarantee: Guarantee, run: RunConditions): boolean {
-    const property = guarantee.withHints?.(run) ?? guarantee.property;
-    if (property.kind !== "final") return false;
-    const finding = runCheck(property, run.world, run.marks);
-    this.findings.set(property, finding);
-    if (finding.verdict === "holds") this.everHeld.add(guarantee);
-    return finding.verdict !== "broken";
+    return this.evaluate(guarantee, run).verdict !== "broken";
+  }
+
+  /** Runs a guarantee's check and records its result. */
+  private evaluate(guarantee: Guarantee, run: RunConditions): Finding {
+    const { world, marks, history } = run;
+    const check = guarantee.withHints?.(run) ?? guarantee.property;
+    const finding =
+      check.kind === "final" ? runCheck(check, world, marks) : runCheck(check, history);
+    if (check.kind === "final") this.findings.set(check, finding);
+    if (finding.verdict === "holds") this.heldAt.set(guarantee, world.now);
+    this.overdue.get(guarantee)?.record(finding, world.now);
+    return finding;
   }
 }
 

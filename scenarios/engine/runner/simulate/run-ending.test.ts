@@ -1,5 +1,6 @@
 import test from "ava";
 import { recoversAfterHealing } from "../../../../properties/checks/histories/recovers-after-healing.ts";
+import { withEstimatedDeadlines } from "../../../../properties/contracts/estimated-deadlines.ts";
 import type { Guarantee } from "../../../../properties/contracts/guarantee.ts";
 import { defineFinalCheck } from "../../../../properties/contracts/property.ts";
 import { type SystemChecks, underTest } from "../../../../properties/contracts/system-checks.ts";
@@ -77,6 +78,25 @@ test("a check that held before its deadline does not fail for a momentary differ
   const isLate = (now: number) => now > lastPoll + ms(30);
   const isEarlyOrLate = (now: number) => isEarly(now) || isLate(now);
   t.deepEqual([isEarlyOrLate, isEarly, isLate].map(getVerdict), ["holds", "broken", "broken"]);
+});
+
+const runEstimated = (guarantee: Guarantee) =>
+  run(withEstimatedDeadlines({ invariants: [], timing: () => ({}), guarantees: [guarantee] }));
+
+test("an estimated deadline fails only after five more minutes", (t) => {
+  const late = runEstimated(convergesAt(seconds(60)));
+  t.is(late.verdict, "holds");
+  t.like(late.properties[0], { name: "converges", lateBy: late.virtualTime - seconds(6) });
+  t.is(runEstimated(convergesAt(seconds(3))).properties[0]!.lateBy, undefined);
+  const never = runEstimated(convergesAt(minutes(10)));
+  t.is(never.verdict, "broken");
+  t.true(never.virtualTime > minutes(5));
+});
+
+test("an exemption that arises during the wait does not excuse the failure", (t) => {
+  const exemption: Guarantee["exemption"] = ({ world }) =>
+    world.now > minutes(1) ? "records have expired" : undefined;
+  t.is(runEstimated(convergesAt(minutes(10), { exemption })).verdict, "broken");
 });
 
 test("only a backlog that shrinks prolongs the wait", (t) => {

@@ -1,8 +1,9 @@
 /**
  * Ends a run: lets the system settle, makes the final reads (planned for `auditAt`), and waits
- * until the system is quiet, which means that its guarantees of convergence hold or are overdue.
+ * until the system is quiet, which means that its guarantees of convergence hold or have failed.
  */
 
+import { classifyFinalReads } from "../../../../properties/checks/histories/recovers-after-healing.ts";
 import { client } from "../../../../sim/client/client.ts";
 import type {
   ClientState,
@@ -10,8 +11,9 @@ import type {
   LogicalRequest,
 } from "../../../../sim/client/client-state.ts";
 import { getNextFinalReadItem, isBusy } from "../../../../sim/client/final-reads.ts";
+import type { Address } from "../../../../sim/kernel/role.ts";
 import type { Simulation } from "../../../../sim/kernel/simulation.ts";
-import { after, at, type Duration, ms } from "../../../../sim/kernel/time.ts";
+import { after, at, type Duration, ms, seconds } from "../../../../sim/kernel/time.ts";
 import type { Phases } from "../prepare/phases.ts";
 import type { GuaranteeWatch } from "./guarantee-watch.ts";
 
@@ -19,6 +21,8 @@ import type { GuaranteeWatch } from "./guarantee-watch.ts";
 export interface Ending {
   /** When the final reads began, if they were postponed. */
   postponedUntil?: number;
+  /** When clients began their final reads again, because some had failed. */
+  repeatedReads?: { readonly time: number; readonly address: Address }[];
   end: number;
 }
 
@@ -34,7 +38,7 @@ export function finishRun(
   simulation: Simulation,
   phases: Phases,
   watch: GuaranteeWatch,
-  ending: Pick<Ending, "postponedUntil">,
+  ending: Omit<Ending, "end">,
 ): void {
   const { auditAt, end, drainEnds = 0 } = phases;
   // A trial of the shrinker can stop before the final reads.
@@ -51,15 +55,19 @@ export function finishRun(
     ending.postponedUntil = Number.POSITIVE_INFINITY;
     pollUntil(simulation, isReady);
     ending.postponedUntil = simulation.now;
-    tellClients(simulation, { kind: "start-final-reads" });
+    tellClients(simulation, startFinalReads);
   }
   const readsEnd = (ending.postponedUntil ?? auditAt) + end - auditAt;
   if (!phases.endsAfterReads) runUntil(simulation, readsEnd);
   else {
     // Even a trial of the shrinker must wait, or it would take an early failed read for a violation.
     const limit = Math.max(readsEnd, 2 * (phases.recoveredAt ?? 0) - phases.loadEnds);
-    do runUntil(simulation, Math.min(limit, simulation.now + ms(100)));
-    while (simulation.now < limit && !listClientStates(simulation).every(hasFinished));
+    awaitFinalReads(simulation, limit);
+  }
+  while (watch.awaitsFinalReads()) {
+    repeatFailedReads(simulation, watch, ending);
+    // The system has just begun to respond, so the remaining items need their time.
+    awaitFinalReads(simulation, simulation.now + end - auditAt);
   }
   quiesce(simulation);
   if (watch.isQuiet()) return;
@@ -69,6 +77,34 @@ export function finishRun(
   for (let steps = 0; watch.hasRelapsed() && steps < maxQuiesceSteps; steps += 1)
     runUntil(simulation, simulation.now + quiesceStep);
 }
+
+function awaitFinalReads(simulation: Simulation, limit: number): void {
+  do runUntil(simulation, Math.min(limit, simulation.now + ms(100)));
+  while (simulation.now < limit && !listClientStates(simulation).every(hasFinished));
+}
+
+/** Restarts the final reads of each client that gave up on an item, for as long as the run waits. */
+function repeatFailedReads(
+  simulation: Simulation,
+  watch: GuaranteeWatch,
+  ending: Omit<Ending, "end">,
+): void {
+  ending.repeatedReads ??= [];
+  let pause: number = ms(500);
+  do {
+    const { failed } = classifyFinalReads(watch.describeRun().history);
+    for (const { address, state } of simulation.world.instancesOf(client)) {
+      if (!hasFinished(state) || !failed.some((read) => read.client === state.setup.index))
+        continue;
+      ending.repeatedReads.push({ time: simulation.now, address });
+      simulation.tell(address, startFinalReads);
+    }
+    runUntil(simulation, simulation.now + pause);
+    pause = Math.min(2 * pause, seconds(10));
+  } while (watch.awaitsFinalReads());
+}
+
+const startFinalReads: FinalReadsCommand = { kind: "start-final-reads" };
 
 /** Ends a run as versions before 0.3.0 did, which waited only for the clients' last requests. */
 function finishAsPlanned(simulation: Simulation, phases: Phases, watch: GuaranteeWatch): void {
@@ -89,7 +125,7 @@ function finishAsPlanned(simulation: Simulation, phases: Phases, watch: Guarante
 export function repeatEnding(
   simulation: Simulation,
   phases: Phases,
-  { postponedUntil, end }: Ending,
+  { postponedUntil, repeatedReads = [], end }: Ending,
   until: number,
 ): void {
   const commands = [
@@ -100,6 +136,12 @@ export function repeatEnding(
     if (time > Math.min(until, end)) break;
     runUntil(simulation, time);
     tellClients(simulation, { kind });
+  }
+  for (const { time, address } of repeatedReads) {
+    if (time > until) break;
+    // No event may come between the commands of one instant.
+    if (time > simulation.now) runUntil(simulation, time);
+    simulation.tell(address, startFinalReads);
   }
   runUntil(simulation, Math.min(until, end));
 }

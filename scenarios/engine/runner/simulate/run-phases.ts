@@ -29,7 +29,7 @@ export function* runPhases(
   onProgress: OnProgress | undefined,
 ): CaseSteps<PhasesResult> {
   const { loadEnds, end } = phases;
-  const ending: Pick<Ending, "postponedUntil"> = {};
+  const ending: Omit<Ending, "end"> = {};
   let stopped: InvariantViolation | undefined;
   let workloadTraffic: Traffic | undefined;
   try {

@@ -4,7 +4,12 @@ import { createSampleCheck } from "../../../reports/test/sample/case.ts";
 import { simulate } from "../../../scenarios/engine/testing/simulate.ts";
 import { parseScenario } from "../../../scenarios/scenario-file/scenario-file.ts";
 import type { SimTime } from "../../../sim/kernel/time.ts";
-import { formatReason, renderFailedChecks, summarizeChecks } from "./check-summary.ts";
+import {
+  describeLateRecovery,
+  formatReason,
+  renderFailedChecks,
+  summarizeChecks,
+} from "./check-summary.ts";
 import { createResult, plainPaint } from "./sample-result.test-helper.ts";
 import { collapseSpaces } from "./stored-run.test-helper.ts";
 
@@ -35,6 +40,15 @@ test("the summary counts each check of each case once", (t) => {
   t.regex(
     summarizeChecks(createResult(...cases)),
     /^2 checks passed, 1 failed as predicted \("predicted"\), 1 failed unexpectedly, 2 are inconclusive,/,
+  );
+});
+
+test("one line names the latest recovery", (t) => {
+  const late = [createCheck("slow", { lateBy: 2e6 }), createCheck("slowest", { lateBy: 45e6 })];
+  t.is(describeLateRecovery(createResult({ properties: [passed] })), undefined);
+  t.regex(
+    describeLateRecovery(createResult({ properties: [passed, ...late] }))!,
+    /^Late recovery: "slowest" held 45\S*\ss later than estimated\.$/,
   );
 });
 
@@ -82,10 +96,11 @@ test("a reason has its time and its first four requests", (t) => {
 });
 
 test("a long recovery is not reported as a long history", async (t) => {
-  const scenario = await parseScenario(`systems: [postgres]
-workload: { rate: 10/s }
-faults: [{ at: 5s, slow-disk: lock-servers, factor: 1000000, for: 80s }]
-duration: 90s`);
+  const scenario = await parseScenario(`systems: [dynamo]
+workload: { rate: 300/s, writes: 100%, keys: 5000 }
+settings: { antiEntropyInterval: 60min }
+faults: [{ at: 2s, wipe: follower, for: 500ms }]
+duration: 3s`);
   const summary = summarizeChecks(simulate(scenario, { seed: 2 }));
   t.regex(summary, /with a recovery that may take too long/);
   t.notRegex(summary, /history/);

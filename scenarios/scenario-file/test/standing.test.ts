@@ -261,7 +261,7 @@ test("every exemption names an invariant of its system", async (t) => {
   }
 });
 
-test("replicas need not converge while a clock step postpones their timeouts", async (t) => {
+test("replicas converge late if a clock step postpones their timeouts", async (t) => {
   const { verdict, cases } = await run(`systems: [dynamodb]
 table: { stream: true }
 workload: { rate: 10/s, keys: 30 }
@@ -270,5 +270,5 @@ faults:
   - { at: 2s, partition: [leader, followers], for: 6s }
 duration: 10s`);
   t.is(verdict, "holds");
-  t.true(cases[0]!.evidence!.skipped.some(({ reason }) => reason.includes("stepped so far back")));
+  t.true(cases[0]!.properties.some(({ name, lateBy }) => name === "replicas-converge" && lateBy));
 });

@@ -109,5 +109,6 @@ test("a run waits for late leadership transfers, but fails if they never end", (
       .map(({ name, verdict }) => [name, verdict]),
     [["reorganization-ends", "broken"]],
   );
-  t.true(virtualTime < seconds(70));
+  // The deadline is within 70 s. Five minutes confirm the failure, and polls are 25% apart.
+  t.true(virtualTime < seconds(1.25 * (70 + 300)));
 });

@@ -137,9 +137,13 @@ test("no code searches our own notes or error messages; add a field to the note 
   t.deepEqual(found.sort(compare), Object.keys(allowed));
 });
 
+/** Comments and imports do not count, so that the limit is never a reason to cut an explanation. */
+const countCodeLines = (text: string): number =>
+  text.replace(/^import [^;]*;\n|^ *(\/\/|\/?\*).*\n/gm, "").split("\n").length - 1;
+
 test("no file in the deterministic folders exceeds its size limit", (t) => {
   const long = pure
-    .map((file) => ({ file, lines: readFileSync(root + file, "utf8").split("\n").length - 1 }))
+    .map((file) => ({ file, lines: countCodeLines(readFileSync(root + file, "utf8")) }))
     .filter(({ lines }) => lines > 330);
   t.deepEqual(long, []);
 });

@@ -10,17 +10,15 @@ export {
   type CaseFigures,
 } from "../scenarios/engine/runner/evaluate/answer.ts";
 export {
-  breaks,
   type Case,
   type Expectation,
-  holds,
-  reached,
   type Scenario,
   type ScenarioInput,
   scenario,
   type Tenant,
   type Topology,
 } from "../scenarios/engine/scenario.ts";
+export { breaks, holds, reached } from "../scenarios/engine/testing/user-expectations.ts";
 export { type Duration, minutes, ms, seconds, us } from "../sim/kernel/time.ts";
 export { region } from "../sim/parts/replication/region.ts";
 

@@ -989,7 +989,8 @@ properties/stored/transactions-of:
 properties/stored/unheard-of:
   properties/checks/history-files/implied-writes.ts: addImpliedWrites as withUnheardOf
 properties/system-checks:
-  properties/contracts/system-checks.ts: getSystemChecks as checksOf, type CommitReader, type CommittedWrite, type ConsumedUnits as Consumed, type VisualRecorder as DrawnRecorder, getSystemDriver as driverOf, type Epoch, type GroupMember, type Headline, type Highlight, type Meter, type MeteredRun, type Recorder, type RoleStatus, type ObservedRun as RunSeen, type SmallGroup, type SystemChecks, type SystemUnderTest, underTest
+  properties/contracts/system-checks.ts: getSystemChecks as checksOf, type CommitReader, type CommittedWrite, type ConsumedUnits as Consumed, type VisualRecorder as DrawnRecorder, getSystemDriver as driverOf, type Epoch, type GroupMember, type Headline, type Highlight, type Meter, type MeteredRun, type Recorder, type RoleStatus, type ObservedRun as RunSeen, type SmallGroup, type SystemChecks, type SystemUnderTest
+  scenarios/engine/testing/validate-declarations.ts: attachUserChecks as underTest
 properties/token-levels:
   properties/results/recorded-timelines.ts: type BucketLevels, type TokenTimeline
 properties/transaction-measures:
@@ -1551,7 +1552,8 @@ scenarios/running/windows: scenarios/released/running
 scenarios/running/world-of:
   scenarios/engine/runner/prepare/simulation-options.ts: toSimulationOptions as worldOf
 scenarios/scenario:
-  scenarios/engine/scenario.ts: breaks, type Case, defaultSettle, type Expectation, holds, reached, type Scenario, scenario, type Tenant, type Topology
+  scenarios/engine/scenario.ts: type Case, defaultSettle, type Expectation, type Scenario, scenario, type Tenant, type Topology
+  scenarios/engine/testing/user-expectations.ts: breaks, holds, reached
 scenarios/serial-reads-through-failures:
   scenarios/catalog/transactions/serial-reads-through-failures.ts: default
 scenarios/shards-under-random-faults:
@@ -1716,14 +1718,16 @@ scenarios/testing/api:
   properties/checks/histories/acknowledged-writes-survive.ts: acknowledgedWritesSurvive
   sim/kernel/role.ts: type Address, type Effects, type Event, type Role, type RecoveredDisk as Survived
   sim/parts/items/metered-request.ts: executeMeteredRequest as answer
-  scenarios/engine/scenario.ts: breaks, type Case, type Expectation, holds, reached, type Scenario, scenario, type Tenant, type Topology
+  scenarios/engine/scenario.ts: type Case, type Expectation, type Scenario, scenario, type Tenant, type Topology
+  scenarios/engine/testing/user-expectations.ts: breaks, holds, reached
   scenarios/engine/testing/check-failure.ts: BrokenPromise
   sim/client/call.ts: type Call
   sim/parts/items/item-store.ts: applyRequest as carryOut, emptyStore, type ItemStore
   properties/results/run-result.ts: type CaseResult, type PropertyResult, type RunResult
   properties/generators/setting-changes.ts: type SettingChangeOptions as ChangeOptions, settingChanges
   sim/client/workload/workload.ts: closedLoop, openLoop, type Workload
-  properties/contracts/system-checks.ts: type CommitReader, type CommittedWrite, type Recorder, type SystemChecks, type SystemUnderTest, underTest
+  properties/contracts/system-checks.ts: type CommitReader, type CommittedWrite, type Recorder, type SystemChecks, type SystemUnderTest
+  scenarios/engine/testing/validate-declarations.ts: attachUserChecks as underTest
   scenarios/engine/testing/conformance.ts: checkConformance as conformanceOf, type ConformanceOptions, type ConformanceResult
   sim/parts/settings/setting.ts: count, duration, onOff, share
   sim/kernel/system.ts: type Deployment, type Plan, type PostureNow, type System, type Zone

@@ -47,6 +47,8 @@ export interface SystemUnderTest extends System {
 }
 
 export interface SystemChecks extends AnimationChecks, ReadChecks {
+  /** Set by `protocol` and `underTest`: the guarantees and invariants that the user declared. */
+  readonly userChecks?: readonly Property[];
   /** The name for readers, such as "DynamoDB". Defaults to the system's `name`. */
   getTitle?(settings: SettingValues): string;
   /**

@@ -3,7 +3,7 @@
 import type { ScorecardCell } from "../outcome/scorecard.ts";
 import type { CaseFacts } from "../results/case-facts.ts";
 import type { OutcomeTone } from "../results/outcome-result.ts";
-import type { Verdict } from "../results/verdict.ts";
+import type { UncheckedExpectation, Verdict } from "../results/verdict.ts";
 
 /** A gateway is the load balancer or proxy through which the clients of a zone connect. */
 export const matrixFaultKinds = [
@@ -37,6 +37,8 @@ export interface MatrixPlan {
   readonly faults: "each" | "pairs";
   readonly cells: readonly PlannedCell[];
   readonly failureRates?: FailureRates | undefined;
+  /** The user's expectations that the cells lack. */
+  readonly unchecked?: readonly UncheckedExpectation[];
   /** What was assumed and what was not tried, as sentences. */
   readonly notes: readonly string[];
 }
@@ -114,6 +116,8 @@ export interface CellRun {
   readonly scorecard?: Readonly<Record<string, ScorecardCell | undefined>> | undefined;
   /** The run's CP or AP label, if it has one. */
   readonly cap?: ScorecardCell | undefined;
+  /** The checks that reached a verdict. */
+  readonly checks?: readonly string[] | undefined;
 }
 
 /** From the least to the most serious. */
@@ -129,7 +133,7 @@ export const cellClasses = [
 
 /** The worst run of one fault on one deployment. */
 export interface MatrixCell
-  extends Omit<CellRun, "cell">,
+  extends Omit<CellRun, "cell" | "checks">,
     Omit<PlannedCell, "count" | "from" | "until" | "minority" | "isRequired"> {
   readonly class: (typeof cellClasses)[number];
   readonly summary: string;

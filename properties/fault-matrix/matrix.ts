@@ -4,7 +4,9 @@ import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { countOf } from "../../sim/parts/text/number-text.ts";
 import { capitalize } from "../outcome/findings.ts";
 import { describeNoneSeen } from "../outcome/standing-text.ts";
+import { describeUnchecked } from "../outcome/unchecked-expectations.ts";
 import type { OutcomeTone } from "../results/outcome-result.ts";
+import type { UncheckedExpectation } from "../results/verdict.ts";
 import { findMax, summarizeImpact } from "./cell-summary.ts";
 import {
   type CellRun,
@@ -52,7 +54,7 @@ export function summarizeMatrix(
       : `${required.length > 0 ? survival : ""}no check failed in ${countOf(runs.length, "run")}.${qualifySurvival(runs, columns.length > 1)}`;
   return {
     verdict,
-    sentence,
+    sentence: sentence + describeUnchecked(listUndecided(plan, runs)),
     outcome: describeOutcome(cells, name, missing),
     columns,
     cells,
@@ -61,6 +63,14 @@ export function summarizeMatrix(
     notes: plan.notes,
   };
 }
+
+/** A guarantee of the system can decide an expectation that the cells lack. */
+const listUndecided = ({ unchecked = [] }: MatrixPlan, runs: readonly CellRun[]) =>
+  unchecked.flatMap((each): UncheckedExpectation[] => {
+    const { length } = runs.filter(({ checks }) => !checks?.includes(each.name));
+    if (each.isOmitted || length === runs.length) return [each];
+    return length > 0 ? [{ ...each, scope: countOf(length, "run") }] : [];
+  });
 
 /** Names the columns in which writes survived without a guarantee. */
 function qualifySurvival(runs: readonly CellRun[], namesColumns: boolean): string {
@@ -86,6 +96,7 @@ function summarizeColumn(runs: readonly CellRun[]): readonly MatrixCell[] {
         .map((run): MatrixCell => {
           const {
             cell: { file, text, column, row, machine, role, parts, isSimultaneous },
+            checks: _,
             ...result
           } = run;
           const summary = summarizeImpact(run, usual.get(run.seed));

@@ -6,6 +6,7 @@ import type { CaseResult, RunEvidence } from "../results/run-result.ts";
 import type { SeedEvidence } from "../results/study-result.ts";
 import { describeCaseOutcome } from "./case-outcome.ts";
 import { describeNoneSeen, qualifyCheck } from "./standing-text.ts";
+import { listUncheckedByCase } from "./unchecked-expectations.ts";
 
 /** The evidence of many seeds. */
 export interface SearchEvidence extends Omit<RunEvidence, "skipped"> {
@@ -53,10 +54,12 @@ export function seedEvidence(cases: readonly CaseResult[]): SeedEvidence {
       reason,
     })),
   );
+  const unchecked = listUncheckedByCase(cases);
   return {
     ...all.reduce(addCounts, noCounts),
     checks: [...new Set(decided.map(({ name }) => name))],
     skipped: [...skipped.values()],
+    ...(unchecked.length > 0 && { unchecked }),
     ...(caveats.length > 0 && { caveats }),
   };
 }

@@ -7,6 +7,7 @@ import { listWarnings } from "./case-warnings.ts";
 import { isLesson } from "./expectations.ts";
 import { capitalize } from "./findings.ts";
 import { describeOutcome, formatDetail, formatHeadline, nameCapacityAnswer } from "./outcome.ts";
+import { describeUncheckedInRun } from "./unchecked-expectations.ts";
 
 /** Returns the scenario's own answer, its reason, and any serious problem that they omit. */
 export function describeLesson(run: RunResult): readonly string[] | undefined {
@@ -66,8 +67,13 @@ export function summarizeRuns(runs: readonly RunResult[]) {
   const success = runs.every(isLesson)
     ? "Every case behaved as its scenario expects."
     : `No check failed unexpectedly in ${countOf(runs.length, "scenario")}.`;
+  // The sentence of a failure already names them.
+  const unchecked = runs.map(({ scenario, verdict, cases }) => {
+    const text = verdict === "holds" ? describeUncheckedInRun(cases) : "";
+    return text && ` ${scenario}:${text}`;
+  });
   return {
     verdict: verdict ?? "holds",
-    sentence: failures.join(" ") || success,
+    sentence: (failures.join(" ") || success) + unchecked.join(""),
   } as const;
 }

@@ -5,7 +5,7 @@ import type { Measures } from "./measure.ts";
 import type { FaultBand, MeasuredCase } from "./run-result.ts";
 import type { CaseSample, SeedEvidence } from "./study-result.ts";
 import type { SideFacts } from "./table-facts.ts";
-import type { CheckAspect, Verdict } from "./verdict.ts";
+import type { CheckAspect, UncheckedExpectation, Verdict } from "./verdict.ts";
 
 export interface Comparison {
   readonly tool: string;
@@ -31,6 +31,8 @@ export interface Comparison {
    */
   readonly extendedBy?: number;
   readonly systems: readonly ComparedSystem[];
+  /** The user's expectations that no column decided. Absent if there are none. */
+  readonly unchecked?: readonly UncheckedExpectation[];
 }
 
 /** The requests that every system received, including their clients and times. */
@@ -207,6 +209,8 @@ export interface ComparisonOverSeeds
   extends Pick<Comparison, "tool" | "version" | "scenario" | "question" | "deadline" | "notes"> {
   readonly seeds: { readonly first: number; readonly last: number; readonly count: number };
   readonly systems: readonly SystemOverSeeds[];
+  /** The user's expectations that no column decided. Absent if there are none. */
+  readonly unchecked?: readonly UncheckedExpectation[];
 }
 
 export interface SystemOverSeeds

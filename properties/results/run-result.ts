@@ -24,7 +24,13 @@ import type { ConsumerProgress, IndexTimeline, TokenTimeline } from "./recorded-
 import type { RequestPaths } from "./request-paths.ts";
 import type { RunControl } from "./run-control.ts";
 import type { CaseInputs, RecordedInputs, RunSetup } from "./run-inputs.ts";
-import type { CheckDescription, FoundAnomaly, SkippedCheck, Verdict } from "./verdict.ts";
+import type {
+  CheckDescription,
+  FoundAnomaly,
+  SkippedCheck,
+  UncheckedExpectation,
+  Verdict,
+} from "./verdict.ts";
 
 /** Results that versions 0.1.0 and 0.2.0 stored lack the fields of `CheckDescription`. */
 export interface PropertyResult extends CheckDescription {
@@ -116,6 +122,8 @@ export interface RunEvidence {
   /** Acknowledged writes whose item was read again after all faults had healed. */
   readonly writesReadBack: number;
   readonly skipped: readonly SkippedCheck[];
+  /** The user's expectations that no run decided. Absent if there are none. */
+  readonly unchecked?: readonly UncheckedExpectation[];
 }
 
 /** The result of one case, which is one variant of a scenario. */

@@ -59,3 +59,17 @@ export interface SkippedCheck {
   readonly needsLongWait?: true;
   readonly reason: string;
 }
+
+/** An expectation of the user, or a guarantee or invariant of the user's protocol, that was skipped. */
+export interface UncheckedExpectation {
+  /** The name of the check. That of an expected failure ends with "is violated". */
+  readonly name: string;
+  readonly label: string;
+  readonly reason: string;
+  /** The case or varied value that skipped it, if there are several. */
+  readonly scope?: string;
+  /** Set if its case did not run. */
+  readonly isOmitted?: true;
+  /** Set if it had nothing to examine, and a search must give it something. */
+  readonly needsEvidence?: true;
+}

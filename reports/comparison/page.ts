@@ -1,6 +1,7 @@
 /** Renders a page that compares several databases under the same requests and faults. */
 
 import { comparedMetrics, getMetricLabel } from "../../properties/metrics/metric-labels.ts";
+import { describeUnchecked } from "../../properties/outcome/unchecked-expectations.ts";
 import type { ComparedSystem, Comparison } from "../../properties/results/comparison-result.ts";
 import { withStandardNames } from "../../properties/results/metric-aliases.ts";
 import type { RecordedInputs } from "../../properties/results/run-inputs.ts";
@@ -69,6 +70,7 @@ function renderBanner(comparison: Comparison): Markup {
     ].map((text) => markup`<p class="small"><b>${system.name}</b> ${text}.</p>`),
   );
   const { headline: label, rows } = createScorecard(comparison);
+  const unchecked = describeUnchecked(comparison.unchecked).trim();
   const tones = rows.flatMap(({ cells }) => cells.map((cell) => cell?.tone));
   const tone = (["bad", "degraded", "good"] as const).find((each) => tones.includes(each));
   const header = renderPageHeader({
@@ -77,7 +79,7 @@ function renderBanner(comparison: Comparison): Markup {
     question: question || scenario,
     answer: { tone: tone ?? "unknown", label },
   });
-  return markup`<div id="scorecard">${header}${renderScorecard(createScorecard(comparison))}${expectations}</div>`;
+  return markup`<div id="scorecard">${header}${renderScorecard(createScorecard(comparison))}${expectations}${unchecked && markup`<p class="small">${unchecked}</p>`}</div>`;
 }
 
 function renderReplay(comparison: Comparison, replay: string): Markup {

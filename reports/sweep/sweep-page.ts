@@ -4,6 +4,7 @@
  */
 
 import { describeSearchEvidence } from "../../properties/outcome/evidence.ts";
+import { describeUnchecked } from "../../properties/outcome/unchecked-expectations.ts";
 import { describeAssumedDelay, formatSeedRange } from "../../properties/study/study-wording.ts";
 import { countOf, instantText } from "../../sim/parts/text/number-text.ts";
 import { patternSheet } from "../drawing/patterns.ts";
@@ -42,12 +43,15 @@ const verdictTones = { holds: "good", unknown: "unknown", broken: "bad" } as con
 function describeSweepAnswer(view: SweepView): PageAnswer {
   const { verdict, study: { study } = {} } = view;
   const [checks, confidence] = [summarizeSweep(view), describeSweepConfidence(view)];
-  if (!study) return { tone: verdictTones[verdict], label: checks, details: [confidence] };
+  const unchecked = describeUnchecked(view.evidence?.unchecked).trim() || undefined;
+  if (!study)
+    return { tone: verdictTones[verdict], label: checks, details: [unchecked, confidence] };
   const { detail } = study.outcome;
   const assumed = describeAssumedDelay(study);
   const isAllowed = verdict === "holds" && study.outcome.tone === "bad";
   const details = [
     verdict === "holds" ? checks : markup`<b class="unexpected ${verdict}">${checks}</b>`,
+    unchecked,
     isAllowed && "The checks allow this outcome: it is predicted, or no guarantee rules it out.",
     confidence,
     assumed && `The delay is ${assumed}.`,

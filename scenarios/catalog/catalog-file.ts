@@ -5,6 +5,7 @@
 
 import { within } from "../../properties/checks/figures/figures.ts";
 import { omitUndefined } from "../../sim/parts/settings/omit-undefined.ts";
+import { markBuiltIn } from "../engine/expectation.ts";
 import { pathListers } from "../engine/overrides/edit-scenario.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
 import type { Topic } from "../engine/topics.ts";
@@ -50,15 +51,17 @@ export function addCatalogEntry(
   { topic, claims = {}, metrics = [], seeds }: CatalogEntry,
 ) {
   const { figures: _, ...rest } = read;
+  const { compared } = read;
   const { content: __, ...file } = read.file!;
   pathListers.set(file, pathListers.get(read.file!)!);
   const figures = Object.entries({ ...claims, "–": metrics }).filter(([, names]) => names.length);
   const cases = read.cases.map(({ name, ...each }): Case => {
-    const expect = each.expect.map(withReleasedName);
+    const expect = each.expect.map(withReleasedName).map(markBuiltIn);
     return { ...(file.hasCases && { name: name! }), ...each, expect };
   });
   return catalogScenario({
     ...{ ...rest, topic, file, cases, claims: Object.keys(claims) },
+    ...(compared && { compared: { ...compared, expect: compared.expect.map(markBuiltIn) } }),
     ...(seeds && { seeds: { first: 1, count: seeds } }),
     ...(figures.length > 0 && { figures: Object.fromEntries(figures) }),
   });

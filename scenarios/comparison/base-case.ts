@@ -3,6 +3,8 @@
 import { getSettingValues } from "../../properties/contracts/system-checks.ts";
 import { type Workload, withDefaultTable } from "../../sim/client/workload/workload.ts";
 import { toStandardSettings } from "../../sim/parts/settings/setting.ts";
+import { decideExpectation } from "../engine/overrides/expectation-rule.ts";
+import { isOwn } from "../engine/overrides/own-expectations.ts";
 import { isSound } from "../engine/overrides/under-random-faults.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
 import { getComparisonProfile } from "../systems/registry/databases.ts";
@@ -64,6 +66,7 @@ export function listWorkloads(scenario: Scenario): readonly Workload[] {
 /**
  * Lists the cases whose systems, with their settings, take part in a comparison. A
  * demonstration contributes its base case if that case's setup is its subject or defines its tables.
+ * It also contributes the cases to which a program has added checks.
  */
 export function listOwnCases(scenario: Scenario): readonly Case[] {
   const { compared, cases } = scenario;
@@ -71,8 +74,30 @@ export function listOwnCases(scenario: Scenario): readonly Case[] {
     return [...(compared === undefined ? [] : [compared]), ...cases].filter(
       (each) => each.column !== undefined || isSound(each),
     );
+  const expecting = cases.filter((each) => isSound(each) && hasChecksInCode(each));
+  if (expecting.length > 0) return [...new Set([findBaseCase(scenario), ...expecting])];
   const usesTables = listWorkloads(scenario).some(({ table }) => table !== undefined);
   return usesTables || hasOwnSetup(scenario) ? [findBaseCase(scenario)] : [];
+}
+
+/** Such checks need a column that has the case's own settings and levels. */
+export const hasChecksInCode = ({ expect }: Case): boolean =>
+  expect.some(
+    (each) => isOwn(each) && !each.key && decideExpectation(each, "workload") !== "skipped",
+  );
+
+/** False if a case in code has a workload or faults that its column does not run. */
+export function runsOwnLoad(scenario: Scenario, own: Case): boolean {
+  const describeLoad = (each: Case): string => {
+    const { faults, duration, workload, tenants } = { ...scenario, ...each };
+    return JSON.stringify([faults, duration, workload, tenants]);
+  };
+  const base = findBaseCase(scenario);
+  return (
+    own.expect === base.expect ||
+    own.column !== undefined ||
+    describeLoad(own) === describeLoad(base)
+  );
 }
 
 /**

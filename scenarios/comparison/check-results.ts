@@ -4,28 +4,35 @@ import { acknowledgedWritesSurvive } from "../../properties/checks/histories/ack
 import { linearizable } from "../../properties/checks/histories/linearizable.ts";
 import type { CheckOutcome, ComparedCheck } from "../../properties/results/comparison-result.ts";
 import type { CaseResult, PropertyResult } from "../../properties/results/run-result.ts";
+import { decideExpectation, getChange } from "../engine/overrides/expectation-rule.ts";
 import {
   examineHistory,
   serializableAcrossRegions,
 } from "../engine/runner/evaluate/consistency-facts.ts";
 import type { CaseDetails } from "../engine/runner/run-case.ts";
-import type { Case } from "../engine/scenario.ts";
+import type { Case, Expectation } from "../engine/scenario.ts";
 import { hasWritten } from "./requests.ts";
 
 /** Every column gets the same checks, including those that its system does not guarantee. */
 export function listComparedChecks(
-  { expect }: Case,
+  baseCase: Case,
   { history, explainNoGuarantee }: Pick<CaseDetails, "history" | "explainNoGuarantee">,
   { properties }: CaseResult,
 ): readonly PropertyResult[] {
   const load = history.operations.filter(({ phase }) => phase === "load");
   if (!hasWritten(load)) return [];
+  // A check that is expected to fail still shows how the systems differ.
+  const isMeaningful = (each: Expectation) =>
+    each.isRequired ||
+    decideExpectation({ ...each, expected: "holds" }, getChange(baseCase)) !== "skipped";
   const checks = [
     acknowledgedWritesSurvive,
     ...(load.some(({ parts }) => parts !== undefined) ? [serializableAcrossRegions] : []),
-    ...expect.flatMap(({ property }) =>
-      property.kind === "history" && property.name !== linearizable.name ? property : [],
-    ),
+    ...baseCase.expect
+      .filter(isMeaningful)
+      .flatMap(({ property }) =>
+        property.kind === "history" && property.name !== linearizable.name ? property : [],
+      ),
   ];
   return [...new Map(checks.map((check) => [check.name, check])).values()].map(
     (check) =>

@@ -2,12 +2,12 @@
 
 import { getSystemDriver } from "../../properties/contracts/system-checks.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
+import { getChange } from "../engine/overrides/expectation-rule.ts";
 import { derivePeakSettings } from "../engine/runner/prepare/previous-peak.ts";
 import { hasRandomFaults } from "../engine/runner/prepare/random-faults.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
 import { computeSettleTime } from "../engine/settle-time.ts";
 import type { Script } from "../engine/shrinking/script.ts";
-import type { FileColumn } from "../scenario-file/system-case.ts";
 import { adaptCall } from "../systems/registry/consistency-level.ts";
 import { findBaseCase } from "./base-case.ts";
 import { getClientLayout, moveRequests } from "./client-layout.ts";
@@ -32,19 +32,6 @@ export function needsReplay(scenario: Scenario, contenders: readonly Contender[]
   return (
     !(column ?? table) || contenders.some(({ ownCase, deployment }) => !(ownCase ?? deployment))
   );
-}
-
-/** Lists the expectations that no command may drop, which are those of a scenario file. */
-export function listRequiredExpectations(
-  scenario: Scenario,
-  name: string,
-  { ownCase, system, setup }: Column,
-): Case["expect"] {
-  if (scenario.omitted?.some((each) => each.name === name)) return [];
-  const { forOthers: file } = (scenario.cases[0]!.column ?? {}) as Partial<FileColumn>;
-  return file === undefined || ownCase !== undefined
-    ? (ownCase ?? findBaseCase(scenario)).expect.filter(({ isRequired }) => isRequired)
-    : file.bindExpectations({ system, ...setup }, name);
 }
 
 /** A system that a file lists resolves the file's faults itself, and maps the random ones itself. */
@@ -81,7 +68,10 @@ export function buildColumnScenario(
     const replay = buildReplay(setup, { ...setup.script, faults }, column);
     // A run reports the faults without effect only if it knows that the user wrote them.
     const { modified } = setup.baseCase;
-    const marked = modified?.faults && { modified: { faults: true as const, dropped: [] } };
+    const change = getChange(setup.baseCase);
+    const marked = (modified?.faults || (modified && expect.some((each) => !each.isRequired))) && {
+      modified: { change, ...(modified.faults && { faults: true as const }), dropped: [] },
+    };
     return { ...replay, cases: [{ ...replay.cases[0]!, ...marked, expect }] };
   }
   const { swarm: _, priorities: __, ...scenario } = setup.scenario;

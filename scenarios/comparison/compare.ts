@@ -24,8 +24,9 @@ import {
 } from "./base-case.ts";
 import { mapLayoutWorkloads } from "./client-layout.ts";
 import { type Column, setUpColumn } from "./column.ts";
+import { listColumnExpectations, listUncheckedInComparison } from "./column-expectations.ts";
 import { runColumn, runWithControl } from "./column-run.ts";
-import { listRequiredExpectations, needsReplay } from "./column-scenario.ts";
+import { needsReplay } from "./column-scenario.ts";
 import type { Contender } from "./contenders.ts";
 import { guardFaults } from "./expectations.ts";
 import { type ExtendedScenario, extendLeaderFault } from "./fault-duration.ts";
@@ -63,6 +64,7 @@ const contenderKeys: OptionKeys<Contender> = {
   table: true,
   level: { reads: true, writes: true },
   ownCase: caseKeys,
+  replacesSettings: false,
   deployment: false,
   obstacle: false,
   unlisted: false,
@@ -166,22 +168,33 @@ export function planComparison(
     run(index) {
       const contender = contenders[index]!;
       const { name } = contender;
-      const expect = listRequiredExpectations(original, name, columns[index]!);
+      const expect = listColumnExpectations(original, contender, columns[index]!);
       const run = (column: Column) =>
         runColumn(name, setup, column, expect, seed, (done) => onProgress?.(name, done));
       // Without shared requests, a column draws its own at the comparison's rate.
       const column = withArrivals(columns[index]!, script ? undefined : extension?.arrivals);
       return inColumn(contender, () => runWithControl(column, run));
     },
-    finish: (results) => ({
-      ...header,
-      ...summarizeRequests(results),
-      systems: markIdenticalColumns(
-        source,
-        guardFaults(results, original.file?.requireFaultEffects),
-        script ? [] : columns.map(({ ownCase }) => ownCase),
-      ),
-    }),
+    finish(results) {
+      const unchecked = listUncheckedInComparison(
+        original,
+        results.map((result, index) => ({
+          result,
+          contender: contenders[index]!,
+          column: columns[index]!,
+        })),
+      );
+      return {
+        ...header,
+        ...(unchecked.length > 0 && { unchecked }),
+        ...summarizeRequests(results),
+        systems: markIdenticalColumns(
+          source,
+          guardFaults(results, original.file?.requireFaultEffects),
+          script ? [] : columns.map(({ ownCase }) => ownCase),
+        ),
+      };
+    },
   };
 }
 

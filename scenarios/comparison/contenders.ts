@@ -26,7 +26,13 @@ import {
   singlePartitionName,
   systemNames,
 } from "../systems/registry/databases.ts";
-import { hasOwnCases, listOwnCases, listWorkloads } from "./base-case.ts";
+import {
+  hasChecksInCode,
+  hasOwnCases,
+  listOwnCases,
+  listWorkloads,
+  runsOwnLoad,
+} from "./base-case.ts";
 import { type DeployedSystem, deploySystem } from "./deployments.ts";
 
 /** A system that takes part in a comparison. */
@@ -46,6 +52,8 @@ export interface Contender extends DeployedSystem {
   readonly changes?: Readonly<Record<string, string>>;
   /** The scenario's case that this contender stands for. It supplies the client settings. */
   readonly ownCase?: Case;
+  /** Set if the level in the name replaces settings of `ownCase`. */
+  readonly replacesSettings?: true;
 }
 
 /**
@@ -87,8 +95,33 @@ export async function loadContenders(
     else contenders.push(...levels.map((text) => withLevel(contender, listed, text)));
     if (specs === undefined && levels === undefined && lacksDefaultReads(scenario, listed))
       contenders.push(withLevel(contender, listed, listed.defaultReads!));
+    if (level === undefined) contenders.push(...listMissingCases(scenario, contender, contenders));
   }
   return contenders;
+}
+
+export const hasOwnLevel = ({ level, replacesSettings, ownCase }: Contender): boolean =>
+  !replacesSettings && (level === undefined || level === ownCase?.column?.level);
+
+/** Adds a column for each case of the system whose checks would otherwise run in none. */
+function listMissingCases(
+  scenario: Scenario,
+  { name, system }: Contender,
+  present: readonly Contender[],
+): readonly Contender[] {
+  return listCaseContenders(scenario)
+    .filter(
+      ({ ownCase }) =>
+        hasChecksInCode(ownCase!) &&
+        isCaseOf(scenario, ownCase!, name, system) &&
+        runsOwnLoad(scenario, ownCase!) &&
+        !present.some((each) => each.ownCase === ownCase && hasOwnLevel(each)),
+    )
+    .map((each) =>
+      present.some((it) => it.name === each.name)
+        ? { ...each, name: `${each.name} (own case)` }
+        : each,
+    );
 }
 
 /** Cases can differ in anything, so none of them can stand for a system that the file lacks. */
@@ -186,8 +219,17 @@ function withLevel(contender: Contender, listed: ListedSystem, text: string): Co
   const { settings = {} } = listed;
   const { name, system } = contender;
   const setting = findIgnoringCase(settings, text);
-  if (setting !== undefined)
-    return { ...contender, name: `${name}:${setting}`, changes: settings[setting]! };
+  if (setting !== undefined) {
+    const changes = settings[setting]!;
+    const values = getSettingValues(system);
+    const replacesSettings = Object.entries(changes).some(([key, value]) => values[key] !== value);
+    return {
+      ...contender,
+      name: `${name}:${setting}`,
+      changes,
+      ...(replacesSettings && { replacesSettings }),
+    };
+  }
   const driver = getSystemDriver(system);
   const level = parseConsistencyLevel(text, driver);
   // A string result is the name of a level that the system does not have.

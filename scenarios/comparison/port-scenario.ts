@@ -5,6 +5,9 @@
  */
 
 import { editScenario } from "../engine/overrides/edit-scenario.ts";
+import { decideExpectation } from "../engine/overrides/expectation-rule.ts";
+import { toDropped } from "../engine/overrides/modified-case.ts";
+import { addUnchecked, listMissing, listOmitted } from "../engine/overrides/own-expectations.ts";
 import { type Case, type Scenario, selectCase } from "../engine/scenario.ts";
 import { computeSettleTime } from "../engine/settle-time.ts";
 import type { FileColumn } from "../scenario-file/system-case.ts";
@@ -58,7 +61,7 @@ export async function portScenario(scenario: Scenario, spec: string): Promise<Sc
   const { forOthers: fileDefaults } = (scenario.cases[0]!.column ?? {}) as Partial<FileColumn>;
   const required =
     fileDefaults === undefined || isUsersCase
-      ? base.expect.filter(({ isRequired }) => isRequired)
+      ? base.expect.filter((each) => decideExpectation(each, "system") === "required")
       : fileDefaults.bindExpectations({ system: column.system, ...column.setup }, name);
   // The file lists this system under another heading, and no other level was requested.
   if (ownCase?.column && level === undefined) return selectFileCase(scenario, ownCase, name);
@@ -73,6 +76,10 @@ export async function portScenario(scenario: Scenario, spec: string): Promise<Sc
       ? { expect: base.expect }
       : dropExpectations(base, required, translated.lacks, contender)),
   };
+  const unchecked = [
+    ...listMissing(base, [portedCase], `the scenario was moved to ${name}`),
+    ...listOmitted(source.cases, [base, portedCase]),
+  ];
   // These fields apply only to the original system, so they are dropped.
   const { answer, compared, about, figures, workload, ...portable } = scenario;
   return {
@@ -88,7 +95,7 @@ export async function portScenario(scenario: Scenario, spec: string): Promise<Sc
     duration: base.duration ?? scenario.duration,
     // The final reads must wait until this system has recovered.
     settle: computeSettleTime(scenario, [column.system]),
-    cases: [portedCase],
+    cases: [addUnchecked(portedCase, unchecked)],
     ...extendForFailover(source, column),
   };
 }
@@ -112,7 +119,8 @@ const moveAllCases = (scenario: Scenario, spec: string): Promise<Scenario> =>
   });
 
 /** Runs one entry of a file exactly as the whole file does. The case is named after its level. */
-function selectFileCase(scenario: Scenario, { name: _, ...listed }: Case, spec: string): Scenario {
+function selectFileCase(scenario: Scenario, chosen: Case, spec: string): Scenario {
+  const { name: _, ...listed } = addUnchecked(chosen, listOmitted(scenario.cases, [chosen]));
   const [, level] = spec.split(/:(.*)/s);
   return selectCase({ ...scenario, omitted: [] }, { ...listed, ...(level && { name: level }) });
 }
@@ -134,11 +142,9 @@ function dropExpectations(
   const dropped = [
     ...expect
       .filter(({ property }) => !kept.has(property.name))
-      .map(({ property: { name } }) => ({
-        name,
-        cause: "modified-scenario" as const,
-        reason: `the scenario expects this of its own configuration of ${system.name}`,
-      })),
+      .map((each) =>
+        toDropped(each, `the scenario expects this of its own configuration of ${system.name}`),
+      ),
     ...missingMachines.map((machine) => ({
       name: `faults on ${machine}`,
       cause: "nothing-to-check" as const,

@@ -32,7 +32,19 @@ export function createComparisonStudy() {
       }));
       const { first = seed, count = 0 } = header?.seeds ?? {};
       const seeds = { first, last: seed, count: count + 1 };
-      header = { tool, version, scenario, question, deadline, ...(notes && { notes }), seeds };
+      const unchecked = ((header ?? run).unchecked ?? []).filter(({ name, scope }) =>
+        run.unchecked?.some((each) => each.name === name && each.scope === scope),
+      );
+      header = {
+        tool,
+        version,
+        scenario,
+        question,
+        deadline,
+        ...(notes && { notes }),
+        seeds,
+        ...(unchecked.length > 0 && { unchecked }),
+      };
       const cases = systems.filter(({ notComparable }) => !notComparable).map(toSample);
       collector.add({ scenario, seed, values: {}, cases });
       for (const each of systems) {

@@ -11,13 +11,28 @@ export interface Expectation {
   readonly because: string | undefined;
   /** Applies with any workload and faults, as every expectation of a scenario file does. */
   readonly isRequired?: true;
+  /**
+   * Absent if the user wrote the expectation. One in the user's "demonstration" file may have been
+   * copied from a built-in scenario.
+   */
+  readonly origin?: "built-in" | "demonstration";
+  /** Set by a scenario file: its place under `expect`, such as "maxOutage" or "holds.linearizable". */
+  readonly key?: string;
 }
+
+/** For a file of the catalog. An expectation that the user has set with a path stays the user's. */
+export const markBuiltIn = (expectation: Expectation): Expectation =>
+  expectation.origin === "demonstration" ? { ...expectation, origin: "built-in" } : expectation;
+
+export const toUserExpectation = ({ origin: _, ...expectation }: Expectation): Expectation =>
+  expectation;
 
 /** Expects the check to pass on every seed. */
 export const holds = (property: Property): Expectation => ({
   property,
   expected: "holds",
   because: undefined,
+  origin: "built-in",
   ...(property?.kind === "figure" && property.isRequired && { isRequired: true }),
 });
 
@@ -26,6 +41,7 @@ export const breaks = (property: Property, because: string): Expectation => ({
   property,
   expected: "broken",
   because,
+  origin: "built-in",
 });
 
 /** Expects this coverage mark to be reached at least `times` times on every seed. */

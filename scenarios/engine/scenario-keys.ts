@@ -88,6 +88,7 @@ export const caseKeys = {
   lacks: false,
   lateHeals: false,
   isUnderAnotherLoad: false,
+  unchecked: false,
   deploymentKeys: false,
   label: true,
   merged: false,

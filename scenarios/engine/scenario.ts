@@ -3,7 +3,7 @@
 import type { ScheduleOptions } from "../../properties/generators/fault-schedule.ts";
 import type { MessageFaultForm } from "../../properties/generators/message-faults.ts";
 import type { Lead } from "../../properties/results/lead.ts";
-import type { SkippedCheck } from "../../properties/results/verdict.ts";
+import type { SkippedCheck, UncheckedExpectation } from "../../properties/results/verdict.ts";
 import type { AliasedClientSettings } from "../../sim/client/settings.ts";
 import type { RateStep } from "../../sim/client/workload/arrivals.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
@@ -80,8 +80,13 @@ export interface Case extends CaseSetup {
   readonly deploymentKeys?: object;
   /** Set by `mergeIdenticalCases`: the name for readers, and the cases that this one stands for. */
   readonly merged?: { readonly label: string; readonly names: readonly string[] };
+  /** The user's expectations that a change has removed from this case, or together with another. */
+  readonly unchecked?: readonly UncheckedExpectation[];
   /** Set by `modifyCase`: the faults, workload or length are not those that the case was written for. */
   readonly modified?: {
+    readonly change?: "none" | "setup" | "workload" | "faults" | "baseline" | "system";
+    /** Set by `fuzz`, which must exercise the guarantees and invariants of the user's protocol. */
+    readonly isFuzzed?: true;
     /** Set if the faults were changed. */
     readonly faults?: true;
     /** The original case expected a check to fail. */
@@ -91,7 +96,7 @@ export interface Case extends CaseSetup {
     /** Set if the workload ends during a fault that has a later end. */
     readonly hasShortenedFault?: true;
     // The expectations that were removed because they apply only to the unmodified case.
-    readonly dropped: readonly SkippedCheck[];
+    readonly dropped: readonly (SkippedCheck & { readonly isOwn?: true })[];
   };
 }
 

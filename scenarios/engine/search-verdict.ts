@@ -7,10 +7,12 @@ import {
   type SearchEvidence,
   seedEvidence,
 } from "../../properties/outcome/evidence.ts";
+import { UncheckedTotals } from "../../properties/outcome/unchecked-expectations.ts";
 import type { PropertyResult, RunResult } from "../../properties/results/run-result.ts";
-import type { SeedEvidence } from "../../properties/results/study-result.ts";
+import type { SeedEvidence, Variant } from "../../properties/results/study-result.ts";
 import type { Verdict } from "../../properties/results/verdict.ts";
 import { countOf, countText } from "../../sim/parts/text/number-text.ts";
+import { formatValues } from "./overrides/variants.ts";
 import { worstVerdict } from "./runner/evaluate/case-verdict.ts";
 import { staysWithinEventBudget } from "./runner/evaluate/early-stop.ts";
 import { isFaultGuard } from "./runner/evaluate/fault-effects.ts";
@@ -27,7 +29,7 @@ type ScenarioCheck = CaseCheck & { readonly scenario: string };
 export interface SeedOutcome<Example = never> {
   readonly scenario: string;
   /** The values of a study that the run had. */
-  readonly variant?: { readonly index: number } | undefined;
+  readonly variant?: (Partial<Variant> & { readonly index?: number }) | undefined;
   readonly verdict: Verdict;
   /** The checks that must hold and reached no verdict. */
   readonly unknown: readonly CaseCheck[];
@@ -102,6 +104,9 @@ export function seedOutcome({ scenario, cases }: RunResult): SeedOutcome {
 /** A property fails if nine in ten draws have nothing to examine. */
 export const maxEmptyPerRun = 9;
 
+const untestedCheck =
+  "one of your checks had nothing to examine in any run; add requests that exercise it, or remove it.";
+
 /** Counts the runs that tested something, such as a fault, and those that should have. */
 class TestCount<Reason> {
   tested = 0;
@@ -123,6 +128,7 @@ function getCount<Reason>(counts: Map<string, TestCount<Reason>>, key: string) {
 /** Accumulates outcomes in memory that does not grow with the number of runs. */
 export class SearchTotals<Example = never> {
   private readonly evidence = new EvidenceTotals();
+  private readonly unchecked = new UncheckedTotals();
   private readonly verdicts = { holds: 0, broken: 0, unknown: 0 };
   private readonly byScenario = new Map<string, { runs: number; blocked: number; empty: number }>();
   private readonly skippedAuditChecks = new Set<string>();
@@ -141,7 +147,10 @@ export class SearchTotals<Example = never> {
   private readonly expectedFailuresSeen = new Set<string>();
 
   add(outcome: SeedOutcome<Example>): void {
-    const { scenario, draw } = outcome;
+    const { scenario, draw, evidence, variant } = outcome;
+    // A baseline only repeats another run without its faults.
+    if (evidence && !variant?.baseline)
+      this.unchecked.add(draw ? "" : scenario, formatValues(variant?.values ?? {}), evidence);
     if (draw) this.addDraw(draw);
     else this.addSeed(outcome);
     if (draw?.isEmpty) return;
@@ -191,7 +200,11 @@ export class SearchTotals<Example = never> {
   decide(): SearchVerdict<Example> {
     const { holds, broken, unknown } = this.verdicts;
     const runs = holds + broken + unknown;
-    const evidence = countPassedGuards(this.evidence.summarize());
+    const unchecked = this.unchecked.summarize();
+    const evidence = {
+      ...countPassedGuards(this.evidence.summarize()),
+      ...(unchecked.length > 0 && { unchecked: unchecked.map(({ expectation }) => expectation) }),
+    };
     const blocked = this.countToleratedRuns();
     // A protocol that often has a message storm is not tested, so at most 5% of the runs are ignored.
     const overBudget = 20 * this.overBudget <= runs ? this.overBudget : 0;
@@ -217,10 +230,13 @@ export class SearchTotals<Example = never> {
     const [missing] = [...this.faults.values()]
       .flatMap(({ tested, reason }) => (tested === 0 ? reason! : []))
       .sort((one, other) => (one < other ? -1 : 1));
+    // Chance can explain that a few runs give a check nothing to examine.
+    const isUntested = unchecked.some(({ emptyRuns }) => emptyRuns > maxEmptyPerRun);
     const emptyReason =
       (missing && `no seed tested the faults: ${missing}.`) ??
       explainEmptySearch(evidence, [...this.skippedAuditChecks]) ??
-      this.explainFailedWrites();
+      this.explainFailedWrites() ??
+      (isUntested ? untestedCheck : undefined);
     return { ...details, emptyReason, verdict: emptyReason === undefined ? "holds" : "unknown" };
   }
 

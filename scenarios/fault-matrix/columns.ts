@@ -2,11 +2,15 @@
 
 import { getSettingValues, getSystemDriver } from "../../properties/contracts/system-checks.ts";
 import type { Variant } from "../../properties/results/study-result.ts";
+import type { UncheckedExpectation } from "../../properties/results/verdict.ts";
 import { canonicalText } from "../../sim/kernel/trace/canonical-text.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { hasName } from "../../sim/parts/settings/setting.ts";
+import { markBuiltIn } from "../engine/expectation.ts";
 import { expandControls, fillLabel, findValue } from "../engine/overrides/controls.ts";
+import { decideExpectation } from "../engine/overrides/expectation-rule.ts";
 import { labelGroups } from "../engine/overrides/merge-cases.ts";
+import { isOwn, toUnchecked } from "../engine/overrides/own-expectations.ts";
 import { isBrokenOnPurpose } from "../engine/overrides/under-random-faults.ts";
 import { isPath, type ScenarioOrigin, selectPaths } from "../engine/overrides/variants.ts";
 import { needsStrongReads } from "../engine/runner/prepare/read-preference.ts";
@@ -23,9 +27,12 @@ export type FileContent = NonNullable<ScenarioOrigin["content"]>;
 
 export interface MatrixColumn {
   readonly name: string;
+  readonly source: Case;
   readonly description: JsonObject;
   /** The expectations that can apply to any fault. */
   readonly expect: JsonObject;
+  /** The user's other expectations. */
+  readonly unchecked: readonly UncheckedExpectation[];
   readonly survives: readonly unknown[];
   /** The name of the file's case, if it has several. */
   readonly caseName: string | undefined;
@@ -44,11 +51,18 @@ export async function parseContent(
 const toList = (value: unknown): unknown[] => [value ?? []].flat();
 
 /** @param changes paths and settings, which become part of each description */
-export async function listColumns(content: FileContent, named: Variant["values"]) {
+export async function listColumns(
+  content: FileContent,
+  named: Variant["values"],
+  isBuiltIn = false,
+) {
   const document = parseScenarioDocument(content.text, content.name);
   const changes = expandControls(named, readControlTargets(document));
   const edits = selectPaths(changes);
-  const { cases, omitted = [], isDemonstration, file } = await parseContent(content, edits);
+  const { omitted = [], isDemonstration, file, ...parsed } = await parseContent(content, edits);
+  const cases = parsed.cases.map((each) =>
+    isBuiltIn ? { ...each, expect: each.expect.map(markBuiltIn) } : each,
+  );
   if (omitted[0])
     throw new RangeError(`${omitted[0].name} cannot run this workload: ${omitted[0].reason}`);
   const entries = splitCases(applyEdits(document, edits), edits).flatMap(({ document, fileCase }) =>
@@ -101,6 +115,13 @@ export async function listColumns(content: FileContent, named: Variant["values"]
     };
     const layers = [data.expect, fileCase?.expect?.value, own.expect].map(Object);
     const { survives, violated, events } = Object.assign({}, ...layers);
+    // The matrix replaces the timeline, which expected failures and counts of events describe.
+    const applied = each.expect.filter(
+      (it) =>
+        it.key !== "violated" &&
+        it.key !== "events" &&
+        (survives || decideExpectation(it, "faults") === "required"),
+    );
     const replaced = {
       faults: data.faults,
       randomFaults: data.randomFaults,
@@ -124,11 +145,15 @@ export async function listColumns(content: FileContent, named: Variant["values"]
         survives: toList(survives),
         caseName: fileCase?.name,
         unused: Object.entries(replaced).flatMap(([path, value]) => (value ? path : [])),
-        expect: mergeLimits(isDemonstration && !survives ? [] : layers),
+        expect: mergeLimits(layers, applied),
+        unchecked: each.expect
+          .filter((it) => isOwn(it) && !applied.includes(it))
+          .map((it) => toUnchecked(it, "the matrix replaces the scenario's faults")),
+        source: each,
       },
     ];
   });
-  return { columns, failureRates: file!.failureRates };
+  return { cases, columns, failureRates: file!.failureRates };
 }
 
 /** Most cells have no expectations, so a read preference would give them another read level. */
@@ -176,10 +201,23 @@ export function mergeIdenticalColumns(columns: readonly MatrixColumn[]): readonl
 export const omitIfEmpty = (value: JsonObject) =>
   Object.values(value).some((each) => each !== undefined) ? value : undefined;
 
-function mergeLimits(layers: readonly JsonObject[]): JsonObject {
-  const { maxOutage, writesResumeWithin, throttlingErrors } = Object.assign({}, ...layers);
-  const holds = [...new Set(layers.flatMap((each) => toList(each.holds)))];
-  const metrics = omitIfEmpty(Object.assign({}, ...layers.map((each) => each.metrics)));
+/** Writes the `applied` expectations as one `expect` key. */
+function mergeLimits(layers: readonly JsonObject[], applied: Case["expect"]): JsonObject {
+  const isApplied = (key: string) => applied.some((each) => each.key === key);
+  const merge = (parts: readonly unknown[], prefix = "") =>
+    Object.fromEntries(
+      Object.entries(Object.assign({}, ...parts)).filter(([key]) => isApplied(prefix + key)),
+    );
+  const { maxOutage, writesResumeWithin, throttlingErrors } = merge(layers);
+  const holds = [...new Set(layers.flatMap((each) => toList(each.holds)))].filter((name) =>
+    isApplied(`holds.${name}`),
+  );
+  const metrics = omitIfEmpty(
+    merge(
+      layers.map((each) => each.metrics),
+      "metrics.",
+    ),
+  );
   return {
     ...(holds.length > 0 && { holds }),
     maxOutage,

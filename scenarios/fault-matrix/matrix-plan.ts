@@ -8,8 +8,10 @@ import { healthyRow } from "../../properties/fault-matrix/matrix.ts";
 import type { MatrixPlan, PlannedCell } from "../../properties/fault-matrix/matrix-types.ts";
 import { toDisplayName } from "../../properties/results/display-names.ts";
 import type { Variant, Variation } from "../../properties/results/study-result.ts";
+import type { UncheckedExpectation } from "../../properties/results/verdict.ts";
 import { seconds } from "../../sim/kernel/time.ts";
 import { countOf, countText } from "../../sim/parts/text/number-text.ts";
+import { listOmitted } from "../engine/overrides/own-expectations.ts";
 import { formatValues, listVariants } from "../engine/overrides/variants.ts";
 import { prepare } from "../engine/runner/prepare/prepare.ts";
 import type { Scenario } from "../engine/scenario.ts";
@@ -42,20 +44,28 @@ interface MatrixRequest extends Pick<MatrixPlan, "faults"> {
   /** Each combination of values adds columns. */
   readonly vary: Variation;
   readonly system?: string | undefined;
+  /** The content is that of a built-in scenario. */
+  readonly isBuiltIn?: boolean;
 }
 
 /** @throws RangeError or InputError with a user-facing message */
 export async function planMatrix(
   content: FileContent,
-  { faults, changes, vary, system }: MatrixRequest,
+  { faults, changes, vary, system, isBuiltIn }: MatrixRequest,
 ): Promise<MatrixPlan> {
   const planned: DeployedColumn[] = [];
   let failureRates: MatrixPlan["failureRates"];
+  const unchecked: UncheckedExpectation[] = [];
   let count = 0;
   for (const { values } of listVariants(vary)) {
-    const file = await listColumns(content, { ...changes, ...values });
+    const file = await listColumns(content, { ...changes, ...values }, isBuiltIn);
     failureRates = file.failureRates;
     const columns = system ? selectSystem(file.columns, system) : file.columns;
+    const sources = columns.map(({ source }) => source);
+    unchecked.push(
+      ...columns.flatMap((each) => each.unchecked),
+      ...listOmitted(file.cases, sources),
+    );
     for (const each of mergeIdenticalColumns(columns)) {
       const name = [each.name, formatValues(values)].filter(Boolean).join(", ");
       const column = await deployColumn(content, { ...each, name }, faults === "pairs");
@@ -94,6 +104,7 @@ export async function planMatrix(
       ...each,
     })),
     failureRates,
+    ...(unchecked.length > 0 && { unchecked }),
     notes: [
       ...(unrated.length > 0
         ? [

@@ -7,6 +7,7 @@ import type {
 } from "../../properties/fault-matrix/matrix-types.ts";
 import { describeCap, standardColumns } from "../../properties/outcome/case-cells.ts";
 import { describeCaseOutcome, findEarlyStop } from "../../properties/outcome/case-outcome.ts";
+import { seedEvidence } from "../../properties/outcome/evidence.ts";
 import { getCheckLabel } from "../../properties/results/lead.ts";
 import { validateOptions } from "../../sim/parts/settings/options.ts";
 import { fileEditors } from "../engine/overrides/edit-scenario.ts";
@@ -52,8 +53,10 @@ export async function runFaultMatrix(
   });
   const runs: CellRun[] = [];
   for (const seed of new SeedSearch(scenario, seeds).seeds)
-    for (const cell of plan.cells)
-      runs.push({ cell, seed, ...(await runCell(cell, file.content.tables, { seed })).outcome });
+    for (const cell of plan.cells) {
+      const { result, outcome } = await runCell(cell, file.content.tables, { seed });
+      runs.push({ cell, seed, checks: seedEvidence(result.cases).checks, ...outcome });
+    }
   return summarizeMatrix(plan, runs);
 }
 

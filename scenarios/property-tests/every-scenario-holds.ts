@@ -9,6 +9,7 @@ import { CheckFailure } from "../engine/testing/check-failure.ts";
 import { shortenStack, withShortStack } from "../engine/testing/error-stack.ts";
 import { defaultShrinkBudget, validateShrinkBudget } from "../engine/testing/every-seed-holds.ts";
 import { Progress } from "../engine/testing/progress.ts";
+import { warnOfUnchecked } from "../engine/testing/seed-search.ts";
 import type { DrawnDescription } from "../scenario-file/schema/description-type.ts";
 import { findDoubt, toDrawOutcome, type UnknownSample } from "./draw-outcome.ts";
 import { runSample, type Sample } from "./sample.ts";
@@ -153,10 +154,12 @@ class PropertySearch {
       return !isFinished;
     });
     if (failed) return { ...failed, path: found.counterexamplePath! };
-    const doubt = findDoubt(totals.decide());
+    const verdict = totals.decide();
+    const doubt = findDoubt(verdict);
     if (doubt) throw new Error([doubt.message, ...this.formatReplay(doubt.sample)].join("\n"));
     if (found.failed && !isFinished)
       throw new Error(fc.defaultReportMessage(found), { cause: found.errorInstance });
+    warnOfUnchecked("everyScenarioHolds", verdict.evidence);
     for (const line of passes.describe()) console.warn(line);
     return undefined;
   }

@@ -7,11 +7,12 @@ import type { ModelVersion } from "../../sim/kernel/model-version.ts";
 import { sdks } from "../../sim/systems/dynamodb/driver.ts";
 import { coreScenarios } from "../catalog/core-scenarios.ts";
 import { mapWorkloads } from "../engine/overrides/map-workloads.ts";
+import { markReplacedValues } from "../engine/overrides/setup-rule.ts";
 import type { RunOptions } from "../engine/run.ts";
 import type { Scenario } from "../engine/scenario.ts";
 import type { ParseScenarioOptions } from "../scenario-file/scenario-file.ts";
 import { findListedSystem, singlePartitionName } from "../systems/registry/databases.ts";
-import { withEarlierBounds } from "./bounds-0.6.0.ts";
+import { withEarlierExpectations } from "./expectations-0.7.0.ts";
 import type { Fuzzer } from "./fuzzer.ts";
 import { withEarlierProgram } from "./program-0.4.0.ts";
 
@@ -119,13 +120,24 @@ const earlierSdkPresets = Object.fromEntries(
 
 // Each adapter extends that of the next release, so a new difference is added only to the newest.
 
-const release070: ReleaseAdapter = current;
+const release070: ReleaseAdapter = {
+  ...current,
+  adaptSource: withEarlierExpectations,
+  adaptScenario: withEarlierExpectations,
+};
 
-const release060: ReleaseAdapter = { ...release070, adaptScenario: withEarlierBounds };
+const release060: ReleaseAdapter = {
+  ...release070,
+  adaptScenario: (scenario, changes) =>
+    markReplacedValues(release070.adaptScenario(scenario), changes),
+};
 
 const release050: ReleaseAdapter = {
   ...release060,
-  adaptSource: (scenario) => ({ ...scenario, sharesConnectionLimit: true }),
+  adaptSource: (scenario) => ({
+    ...withEarlierExpectations(scenario),
+    sharesConnectionLimit: true,
+  }),
   fileOptions: { keepsCaseValues: true },
   loadReleasedScenario: async (name) =>
     coreScenarios.some((each) => each === name)

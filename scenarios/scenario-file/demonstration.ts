@@ -4,6 +4,7 @@
  */
 
 import type { SystemUnderTest } from "../../properties/contracts/system-checks.ts";
+import { isOwn } from "../engine/overrides/own-expectations.ts";
 import { resolveClientSettings } from "../engine/runner/prepare/client-settings.ts";
 import type { Case, Expectation, Scenario } from "../engine/scenario.ts";
 import { isObject } from "../inputs/parsing.ts";
@@ -31,7 +32,7 @@ export function toDemonstration(
   );
   const names = fileCases.map(({ name }) => name);
   const { table: _, ...comparedCase } = isObject(compared?.value)
-    ? { ...cases.pop()!, expect: [] }
+    ? keepRequirements(cases.pop()!)
     : cases[compared ? names.indexOf(compared.oneOf(names, "the name of a case")) : 0]!;
   const { workload: ___, tenants: ____, drain: _____, readsBackWrites: ______, ...rest } = read;
   return {
@@ -45,6 +46,11 @@ export function toDemonstration(
     ...(compared && { compared: comparedCase }),
   };
 }
+
+const keepRequirements = (each: Case): Case => ({
+  ...each,
+  expect: each.expect.filter(({ isRequired }) => isRequired),
+});
 
 function limitsConnections({ column, system }: Case): boolean {
   const client = (column as FileColumn).forOthers.readClient(system as SystemUnderTest);
@@ -69,16 +75,25 @@ export function markEditedExpectations(
   return created;
 }
 
-/** Returns a case with all of its setup except defaults, whose own expectations are optional. */
+/** Returns a case with all of its setup except defaults, whose copied expectations are optional. */
 function toOptionalCase({ column: _, client: own = {}, ...fileCase }: Case, read: Scenario): Case {
   const { topology = read.topology, faults = read.faults, duration = read.duration } = fileCase;
   const { warmStart, placement, ...layout } = topology;
-  const expect = fileCase.expect
-    .filter(({ property }) => property !== servesRequests)
-    .map((each) => {
-      const { isRequired: _, ...optional } = each;
-      return editedExpectations.has(each) ? each : optional;
-    });
+  const written = fileCase.expect.filter(isOwn).map((each): Expectation => {
+    if (editedExpectations.has(each)) return each;
+    const { isRequired: _, ...optional } = each;
+    // A copy starts with only a `holds` list and no answer, so the user has added anything else.
+    const isAdded = read.answer === undefined && !each.key!.startsWith("holds.");
+    return { ...(isAdded ? each : optional), origin: "demonstration" };
+  });
+  const hasRequirements = written.some(({ isRequired }) => isRequired);
+  const guards = fileCase.expect
+    .filter((each) => !isOwn(each) && each.property !== servesRequests)
+    .map(({ isRequired: _, ...each }) => ({
+      ...each,
+      ...(hasRequirements && { isRequired: true as const }),
+    }));
+  const expect = [...written, ...guards];
   const invariants = expect.filter(
     ({ property, expected }) => property.kind === "invariant" && expected === "broken",
   );
@@ -89,7 +104,7 @@ function toOptionalCase({ column: _, client: own = {}, ...fileCase }: Case, read
   );
   return {
     ...fileCase,
-    expect: expect.filter((each) => !invariants.includes(each)),
+    expect: expect.filter((each) => each.isRequired || !invariants.includes(each)),
     ...(invariants.length > 0 && {
       breaksInvariants: Object.fromEntries(invariants.map((it) => [it.property.name, it.because!])),
     }),

@@ -14,7 +14,7 @@ import {
   validateValues,
 } from "../engine/overrides/variants.ts";
 import { mapScenario, type Scenario } from "../engine/scenario.ts";
-import { SeedSearch } from "../engine/testing/seed-search.ts";
+import { SeedSearch, warnOfUnchecked } from "../engine/testing/seed-search.ts";
 import {
   applyRandomFaultOption,
   collectSettings,
@@ -86,7 +86,10 @@ export async function runStudy(
   let done = 0;
   for (const { variant, changed, settings } of points) {
     const runOptions = { settings, check, ...(maxEvents !== undefined && { maxEvents }) };
-    for (const result of search.run((seed) => simulate(changed, { seed, ...runOptions }))) {
+    for (const result of search.run(
+      (seed) => simulate(changed, { seed, ...runOptions }),
+      variant,
+    )) {
       collector.add({
         ...variant,
         scenario: scenario.name,
@@ -97,7 +100,9 @@ export async function runStudy(
       await options.onProgress?.(done, points.length * search.seeds.length);
     }
   }
-  return { ...collector.finish(), verdict: search.totals.decide().verdict };
+  const { verdict, evidence } = search.totals.decide();
+  warnOfUnchecked(scenario.name, evidence);
+  return { ...collector.finish(), verdict };
 }
 
 function toVariation(vary: NonNullable<StudyOptions["vary"]>): Variation {

@@ -145,8 +145,8 @@ export async function loadComparison(io: Io, input: CompareInput): Promise<Compa
 
 /**
  * Applies the flags to the case that supplies the workload and faults, or to every case of a
- * scenario file. Other scenarios' expectations are removed first and restored afterward, except
- * numeric ones, because the flags would drop a case that expects only failures as a control run.
+ * scenario file. Other scenarios' expectations are removed first and restored afterward,
+ * because the flags would drop a case that expects only failures as a control run.
  */
 function applyOptions(source: Scenario, options: Parameters<typeof applyScenarioOptions>[1]) {
   const { compared, ...rest } = source;
@@ -157,13 +157,8 @@ function applyOptions(source: Scenario, options: Parameters<typeof applyScenario
   const input = { ...rest, cases: [{ ...baseCase, expect: [] }] };
   const changed = applyScenarioOptions(input, options);
   if (changed === input) return source;
-  const restoreExpectations = (each: Case): Case => {
-    if (each !== baseCase) return each;
-    const expect = each.expect.filter(
-      ({ property, isRequired }) => isRequired || !("isNumeric" in property && property.isNumeric),
-    );
-    return { ...changed.cases[0]!, expect };
-  };
+  const restored = { ...changed.cases[0]!, expect: baseCase.expect };
+  const restoreExpectations = (each: Case): Case => (each === baseCase ? restored : each);
   return {
     ...changed,
     cases: source.cases.map(restoreExpectations),

@@ -1,4 +1,5 @@
 import { comparedMetrics } from "../../../properties/metrics/metric-labels.ts";
+import { describeUnchecked } from "../../../properties/outcome/unchecked-expectations.ts";
 import type { FormatReplay } from "../../../properties/results/study-result.ts";
 import { formatSeedRange, omitRepeatedMetrics } from "../../../properties/study/study-wording.ts";
 import { describeSeedResults, describeSetup } from "../../../reports/comparison/column-text.ts";
@@ -38,8 +39,9 @@ export async function compareSeeds(
   const { outcome, points } = study;
   const subject = `${scenario.name}, ${formatSeedRange({ first, last })}`;
   const json = { ...seedComparisonToJson(results, command), verdict, outcome, points };
+  const unchecked = describeUnchecked(results.unchecked).trim();
   if (reportPath !== undefined) {
-    const notes = describeSeedResults(results, true);
+    const notes = [unchecked || [], describeSeedResults(results, true)].flat();
     const title = results.question || scenario.name;
     const page = renderStudyPage({
       ...shortenComparePaths(io, request, { title, subject, command, study, notes }),
@@ -64,6 +66,9 @@ export async function compareSeeds(
         .map(({ label, seed }) => `${name} did not meet "${label}" on seed ${seed}`),
     ],
   );
+  const sentence = [unchecked ? reason?.replace(/\.$/, "") : reason, unchecked]
+    .filter(Boolean)
+    .join(". ");
   const wrap = (text: string): string => renderParagraph(text, width);
   const renderText = (shown: number): string => {
     const omitted = shown < notes.length ? `${countOf(notes.length - shown, "more note")}, ` : "";
@@ -79,7 +84,7 @@ export async function compareSeeds(
           ),
       reportPath === undefined ? "" : `report: ${printable(displayPath(io, reportPath))}\n`,
       renderStudyOutcome(study, paint),
-      `verdict: ${paint.verdict[verdict](verdict)}${reason ? ` — ${printable(reason)}` : ""}\n`,
+      `verdict: ${paint.verdict[verdict](verdict)}${sentence && ` — ${printable(sentence)}`}\n`,
       `replay: ${printable(command)}\n`,
     ].join("");
     const fits = verbose || shown <= 1 || text.split("\n").length <= maxLines + 1;

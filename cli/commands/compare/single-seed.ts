@@ -1,6 +1,7 @@
 import { dirname, join } from "node:path";
 import { shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
 import { capitalize } from "../../../properties/outcome/findings.ts";
+import { describeUnchecked } from "../../../properties/outcome/unchecked-expectations.ts";
 import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import type { ComparedSystem, Comparison } from "../../../properties/results/comparison-result.ts";
 import { checkResultLegend } from "../../../reports/comparison/check-names.ts";
@@ -144,6 +145,7 @@ function renderText(io: Io, { flags, seedFrom }: CompareRequest, comparison: Com
     ([text, group]) => `${group.map(({ name }) => name).join(", ")}: ${text}`,
   );
   const verdict = decideComparison(systems);
+  const unchecked = describeUnchecked(comparison.unchecked);
   const title = `${scenario}, seed ${seed}${seedFrom === "given" ? "" : ` (${seedFrom})`}`;
   return [
     renderParagraph(title, width, paint.bold) + render([question]),
@@ -157,7 +159,7 @@ function renderText(io: Io, { flags, seedFrom }: CompareRequest, comparison: Com
       ].join(" "),
     ]),
     render(lines),
-    `${renderParagraph(scorecard.headline, width, paint.bold)}verdict: ${paint.verdict[verdict](verdict)}\n`,
+    `${renderParagraph(scorecard.headline, width, paint.bold)}verdict: ${paint.verdict[verdict](verdict)}${unchecked && ` —${printable(unchecked)}`}\n`,
   ]
     .filter(Boolean)
     .join("\n");

@@ -1,9 +1,15 @@
+import type { UncheckedExpectation } from "../../../properties/results/verdict.ts";
 import type { ExploreOptions } from "../../../scenarios/engine/model-checker/explore.ts";
 import {
   buildSmallGroup,
   type ExplorableGroup,
 } from "../../../scenarios/engine/model-checker/small-group.ts";
-import { isRequiredCase } from "../../../scenarios/engine/overrides/modified-case.ts";
+import { isRequiredCase } from "../../../scenarios/engine/overrides/expectation-rule.ts";
+import {
+  isOwn,
+  listOmitted,
+  toUnchecked,
+} from "../../../scenarios/engine/overrides/own-expectations.ts";
 import { isPath } from "../../../scenarios/engine/overrides/variants.ts";
 import { resolveScenario, type Scenario } from "../../../scenarios/engine/scenario.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
@@ -40,6 +46,8 @@ export interface ExploreRequest {
   readonly replay: string;
   /** Describes the requirements that the search does not check. If set, a pass is unknown. */
   readonly unchecked: string | undefined;
+  /** The user's other expectations that it does not check. */
+  readonly skipped: readonly UncheckedExpectation[];
 }
 
 /** The default limit on the number of states. More states would need over 2 GB of memory. */
@@ -103,15 +111,24 @@ export function readExploration(scenario: Scenario, flags: ExploreFlags): Explor
     flags,
     replay: formatReplayCommand({ ...requested, options, flags }),
     unchecked: describeUnchecked(scenario),
+    skipped: listSkipped(scenario, group),
   };
 }
 
 function describeUnchecked({ cases: [first, ...others] }: Scenario): string | undefined {
-  if (others.some(isRequiredCase)) return "only the first case was explored";
+  if (others.some((each) => isRequiredCase(each))) return "only the first case was explored";
   const names = first!.expect
     .filter(({ isRequired, property }) => isRequired && property.name !== "serves-requests")
     .map(({ property }) => property.label ?? property.name);
   return names.length === 0 ? undefined : `the search does not check "${names.join('", "')}"`;
+}
+
+function listSkipped({ cases }: Scenario, { deployment }: ExplorableGroup) {
+  const skipped = cases[0]!.expect
+    .filter((each) => isOwn(each) && !each.isRequired)
+    .map((each) => toUnchecked(each, "the model checker has its own checks"))
+    .filter(({ name }) => !(deployment && name === "linearizable"));
+  return [...skipped, ...listOmitted(cases, cases.slice(0, 1))];
 }
 
 export const countMachines = ({ deployment, players: roles }: ExplorableGroup): number =>
@@ -182,7 +199,7 @@ function formatReplayCommand({
   flags,
   options: { operations, writes, bounds, limit, order },
   changes,
-}: Omit<ExploreRequest, "replay" | "unchecked">): string {
+}: Omit<ExploreRequest, "replay" | "unchecked" | "skipped">): string {
   const words = ["npx", "quorate", "explore", scenario];
   const needsMachinesFlag =
     group.deployment === undefined ? !group.isFixed : flags.machines !== undefined;

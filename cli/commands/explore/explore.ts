@@ -1,4 +1,5 @@
 import { Option } from "commander";
+import { describeUnchecked } from "../../../properties/outcome/unchecked-expectations.ts";
 import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import type { Verdict } from "../../../properties/results/verdict.ts";
 import { type Exploration, explore } from "../../../scenarios/engine/model-checker/explore.ts";
@@ -221,7 +222,7 @@ function formatSteps(steps: readonly (readonly string[])[]): string {
 
 function describeVerdict(
   { broken, stoppedBy, states, unchecked }: Exploration,
-  { group }: ExploreRequest,
+  { group, skipped: expectations }: ExploreRequest,
 ): string {
   if (broken !== undefined) {
     const { property, reason, steps } = broken;
@@ -235,5 +236,5 @@ function describeVerdict(
     .map((name) => `, not ${getCheckName(name)}`)
     .join("");
   const scope = skipped === undefined ? "" : ` Only linearizability was checked${skipped}.`;
-  return `${noFailureText}, which are all the states within the bound.${scope}`;
+  return `${noFailureText}, which are all the states within the bound.${scope}${describeUnchecked(expectations)}`;
 }

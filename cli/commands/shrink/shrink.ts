@@ -1,6 +1,7 @@
 import { join, resolve } from "node:path";
 import type { Command } from "commander";
 import { logOrderIsLinearizable } from "../../../properties/checks/histories/log-order-is-linearizable.ts";
+import { describeUnchecked } from "../../../properties/outcome/unchecked-expectations.ts";
 import { getCheckName, isSameCheck } from "../../../properties/results/check-aliases.ts";
 import { quoteCheckLabel } from "../../../properties/results/lead.ts";
 import { prepare } from "../../../scenarios/engine/runner/prepare/prepare.ts";
@@ -226,7 +227,7 @@ async function shrinkFirstPossible(
 
 function reportNothingToShrink(
   io: Io,
-  { broken, verdict }: SeedLine,
+  { broken, verdict, evidence }: SeedLine,
   flags: Flags,
   paint: Paint,
 ): ExitCode {
@@ -239,7 +240,7 @@ function reportNothingToShrink(
       `no failure on this seed matches "${filter}"; the failing checks are ${failingChecks}`,
     );
   }
-  const sentence = "no check fails on this seed, so there is nothing to shrink.";
+  const sentence = `no check fails on this seed, so there is nothing to shrink.${printable(describeUnchecked(evidence?.unchecked))}`;
   io.out.write(renderVerdict(verdict, sentence, paint));
   return exitCode[verdict];
 }

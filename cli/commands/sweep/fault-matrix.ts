@@ -75,9 +75,13 @@ export async function runMatrix(
   const vary = { ...getFileVariation(file, changes), ...parseVaryFlags(flags.vary) };
   withRangeErrorsAsUsage(() => validateValues(vary));
   const faults = depth === "pairs" ? depth : "each";
-  const matrix = await planMatrix(content, { faults, changes, vary, system: flags.system }).catch(
-    rejectAsUsage,
-  );
+  const matrix = await planMatrix(content, {
+    faults,
+    changes,
+    vary,
+    system: flags.system,
+    isBuiltIn: Boolean(text),
+  }).catch(rejectAsUsage);
   const request = { ...base, plan: { ...base.plan, matrix }, inputs: { tables: content.tables } };
   const formatter = createSweepFormatter(io, request);
   const range =

@@ -20,7 +20,7 @@ import { describeSystemError, UsageError } from "../../process/usage-error.ts";
 import { readVersionFields } from "../../process/version.ts";
 import { runOptionSchemas } from "../../run-store/run-file.ts";
 import { comparePoints, type SweepPlan } from "./plan.ts";
-import { parseLine, type SeedLine } from "./seed-line.ts";
+import { parseLine, type SeedLine, uncheckedSchema } from "./seed-line.ts";
 
 /** The first line of the file. */
 export interface ResultsHeader extends SweepPlan {
@@ -117,6 +117,7 @@ const headerSchema = looseObjectSchema({
         }),
       ),
       notes: listOf(text),
+      unchecked: v.exactOptional(uncheckedSchema),
     }),
   ),
 });

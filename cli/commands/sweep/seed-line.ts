@@ -195,6 +195,17 @@ const studySchema = looseObjectSchema({
   ),
 });
 
+export const uncheckedSchema = listOf(
+  looseObjectSchema({
+    name: text,
+    label: text,
+    reason: text,
+    scope: v.exactOptional(text),
+    isOmitted: v.exactOptional(v.literal(true)),
+    needsEvidence: v.exactOptional(v.literal(true)),
+  }),
+);
+
 /** The fields are in the order in which they are written. */
 const lineSchema = looseObjectSchema({
   scenario: text,
@@ -224,6 +235,7 @@ const lineSchema = looseObjectSchema({
           needsAudit: v.exactOptional(v.literal(true)),
         }),
       ),
+      unchecked: v.exactOptional(uncheckedSchema),
       caveats: v.exactOptional(listOf(looseObjectSchema({ name: text, reason: text }))),
     }),
   ),

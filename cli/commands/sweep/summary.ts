@@ -3,6 +3,7 @@
 import { summarizeMatrix } from "../../../properties/fault-matrix/matrix.ts";
 import type { FaultMatrix } from "../../../properties/fault-matrix/matrix-types.ts";
 import type { SearchEvidence } from "../../../properties/outcome/evidence.ts";
+import { describeUnchecked } from "../../../properties/outcome/unchecked-expectations.ts";
 import { quoteCheckLabel } from "../../../properties/results/lead.ts";
 import type { Study } from "../../../properties/results/study-result.ts";
 import type { Verdict } from "../../../properties/results/verdict.ts";
@@ -87,7 +88,12 @@ function summarizeCells(plan: SweepPlan, lines: readonly SeedLine[]): Partial<Su
     .map(({ variant, seed, verdict, crash, reason = crash, ...line }) => {
       const { impact, fingerprint, facts, label, tone, scorecard, cap } = line;
       const results = { verdict, reason, impact, fingerprint, facts, label, tone, scorecard, cap };
-      return upgradeCellRun({ cell: cells[variant!.index]!, seed, ...results });
+      return upgradeCellRun({
+        cell: cells[variant!.index]!,
+        seed,
+        checks: line.evidence?.checks,
+        ...results,
+      });
     });
   const matrix = summarizeMatrix(
     { ...plan.matrix, failureRates: plan.shard ? undefined : failureRates },
@@ -112,7 +118,9 @@ function summarizeRuns(plan: SweepPlan, lines: readonly SeedLine[], noun: RunNou
   const { verdict, evidence, idle, emptyReason } = search;
   return {
     verdict,
-    sentence: emptyReason ?? describeVerdict(counts, search, crashes, noun),
+    sentence:
+      (emptyReason ?? describeVerdict(counts, search, crashes, noun)) +
+      describeUnchecked(evidence.unchecked),
     planned: countPlannedRuns(plan),
     ...counts,
     crashed: crashes.length,

@@ -12,6 +12,7 @@ import { createPersistentTestCli } from "../../commands.test-helper.ts";
 import { expandPage } from "../../page-text.test-helper.ts";
 import { checkAnimations } from "./animation-oracle.test-helper.ts";
 import { checkClients } from "./client-oracle.test-helper.ts";
+import { checkCopy } from "./copy-oracle.test-helper.ts";
 import {
   type FileData,
   formatFile,
@@ -289,4 +290,5 @@ export const rerunOracles: Readonly<Record<string, (run: FileRun) => Complaints>
   matrix: checkMatrixCell,
   "late-fault": checkLateFault,
   control: checkControl,
+  copy: checkCopy,
 };

@@ -24,6 +24,7 @@ import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
 import { defaultFlushTime, region } from "../../../sim/parts/replication/region.ts";
 import { mapDeployment } from "../overrides/map-deployment.ts";
 import { mapWorkloads } from "../overrides/map-workloads.ts";
+import { listOmitted } from "../overrides/own-expectations.ts";
 import { type Case, readScenario, type Scenario, scenario } from "../scenario.ts";
 import { type Calibration, calibrate } from "./calibration.ts";
 import { allowsEarlyFinalReads, withDefaultChecks } from "./default-checks.ts";
@@ -68,8 +69,14 @@ export function customGenerator(
       `every case of ${target.name} expects a check to fail: fuzzing needs a case that should pass`,
     );
   }
-  const generators = cases.map((chosen) => createGenerator(template, chosen));
-  return (random, ...streams) => pick(random, generators)(random, ...streams);
+  const generators = cases.map((chosen) => ({
+    generate: createGenerator(template, chosen),
+    unchecked: [...(chosen.unchecked ?? []), ...listOmitted(template.cases, [chosen])],
+  }));
+  return (random, ...streams) => {
+    const { generate, unchecked } = pick(random, generators);
+    return { ...generate(random, ...streams), ...(unchecked.length > 0 && { unchecked }) };
+  };
 }
 
 /** @param assumesClients keeps clients and their checks, as releases up to 0.4.0 did */

@@ -17,7 +17,7 @@ export interface FuzzRun
       Pick<Scenario, "faults" | "settle" | "finalReads" | "eventBudget" | "hasEarlyFinalReads">
     >,
     Pick<Case, "system">,
-    Partial<Pick<Case, "expect">> {
+    Partial<Pick<Case, "expect" | "unchecked">> {
   /** Overrides for the random faults. */
   readonly randomFaults?: Partial<NonNullable<Scenario["randomFaults"]>>;
   /** @deprecated Use `randomFaults`. */
@@ -83,7 +83,7 @@ export function fitToSettings(
 
 export function createDrawnScenario(
   target: string,
-  { system, expect = [], swarm, randomFaults, ...run }: FuzzRun,
+  { system, expect = [], unchecked = [], swarm, randomFaults, ...run }: FuzzRun,
   random: RandomStream,
   triggered: "never" | "also" | "only",
 ): Scenario {
@@ -107,6 +107,11 @@ export function createDrawnScenario(
     },
     ...(oneIn(random, 5) && { priorities: drawInteger(random, 2, 4) }),
     ...run,
-    cases: [modifyCase({ system, expect }, "faults")],
+    cases: [
+      modifyCase(
+        { system, expect, unchecked, modified: { isFuzzed: true, dropped: [] } },
+        "faults",
+      ),
+    ],
   };
 }

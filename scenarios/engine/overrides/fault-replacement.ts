@@ -1,14 +1,14 @@
 /**
  * Replaces the faults of any scenario, and drops its answer, which describes its own faults. See
- * `modifyCase` for the checks that stay on.
+ * `decideExpectation` for the checks that stay on.
  */
 
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { fitPlacementToFaults } from "../placement.ts";
 import type { Case, Scenario } from "../scenario.ts";
 import { withoutControlRuns } from "./main-cases.ts";
-import { isRequiredCase, modifyCase } from "./modified-case.ts";
-import { isBrokenOnPurpose } from "./under-random-faults.ts";
+import { modifyCase } from "./modified-case.ts";
+import { omitControlRuns } from "./under-random-faults.ts";
 
 export function replaceFaults(
   scenario: Scenario,
@@ -18,7 +18,7 @@ export function replaceFaults(
   const { swarm: _, priorities: __, answer: ___, ...rest } = withoutControlRuns(scenario);
   const topology = fitPlacementToFaults(rest.topology, faults);
   const cases = rest.cases.map((each) => ({
-    ...withoutOwnFaults(each),
+    ...withoutOwnFaults(each, "faults"),
     ...(lateHeals && { lateHeals }),
   }));
   return { ...rest, topology, faults, cases };
@@ -34,20 +34,15 @@ export function removeFaults({
   answer: ___,
   ...rest
 }: Scenario): Scenario {
-  const cases = rest.cases
-    .filter((each) => isRequiredCase(each) || !isBrokenOnPurpose(each))
-    .map((each) => {
-      const expect = each.expect.map((expectation) => {
-        const { isRequired: _, ...optional } = expectation;
-        return optional.property.name === "serves-requests" ? expectation : optional;
-      });
-      return withoutOwnFaults({ ...each, expect });
-    });
+  const cases = omitControlRuns(rest.cases).map((each) => withoutOwnFaults(each, "baseline"));
   return { ...rest, faults: [], cases };
 }
 
-function withoutOwnFaults({ faults: _, lateHeals: _heals, ...scenarioCase }: Case): Case {
-  const changed = modifyCase(scenarioCase, "faults");
+function withoutOwnFaults(
+  { faults: _, lateHeals: _heals, ...scenarioCase }: Case,
+  change: "faults" | "baseline",
+): Case {
+  const changed = modifyCase(scenarioCase, change);
   const { missedFaults: __, hasShortenedFault: ___, ...modified } = changed.modified!;
   return { ...changed, modified };
 }

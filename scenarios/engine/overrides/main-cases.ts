@@ -1,6 +1,7 @@
 import { type AnswerPart, hasParts } from "../runner/evaluate/answer.ts";
 import type { Case, Expectation, Scenario } from "../scenario.ts";
-import { isRequiredCase } from "./modified-case.ts";
+import { isRequiredCase } from "./expectation-rule.ts";
+import { keepCases } from "./own-expectations.ts";
 import { isSound } from "./under-random-faults.ts";
 
 /**
@@ -8,7 +9,8 @@ import { isSound } from "./under-random-faults.ts";
  * failures. The remaining cases keep all of their checks.
  */
 export function withoutControlRuns(scenario: Scenario): Scenario {
-  const cases = scenario.cases.filter(
+  const cases = keepCases(
+    scenario.cases,
     (each) => isRequiredCase(each) || (isSound(each) && hasPassingCheck(each)),
   );
   if (cases.length === scenario.cases.length) return scenario;

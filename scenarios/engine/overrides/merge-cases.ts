@@ -9,6 +9,7 @@ import { hasName } from "../../../sim/parts/settings/setting.ts";
 import { formatCaseName } from "../runner/prepare/prepare.ts";
 import { needsStrongReads } from "../runner/prepare/read-preference.ts";
 import type { Case, Scenario } from "../scenario.ts";
+import { addUnchecked } from "./own-expectations.ts";
 import { applySetupRule, classifySetup } from "./setup-rule.ts";
 import { omitEdits } from "./variants.ts";
 
@@ -43,7 +44,10 @@ export function mergeIdenticalCases(
     ...rest,
     faultPeers: scenario.faultPeers ?? cases,
     cases: groups.map((group, index) => ({
-      ...group[0]!,
+      ...addUnchecked(
+        group[0]!,
+        group.slice(1).flatMap(({ unchecked = [] }) => unchecked),
+      ),
       expect: mergeExpectations(group),
       ...mergeModifications(group),
       merged: {
@@ -79,7 +83,7 @@ export function labelGroups(groups: readonly (readonly string[])[]): readonly st
 /** Serializes what a case simulates, apart from the settings that all cases will share. */
 function describeSetup(scenario: Scenario, scenarioCase: Case, changed: readonly string[]): string {
   const { name: _, expect: __, modified: ___, label: ____, ...setup } = scenarioCase;
-  const { system, column, client, ...own } = setup;
+  const { system, column, client, unchecked: _unchecked, ...own } = setup;
   const { faults, workload, tenants, duration, settle } = scenario;
   return canonicalText({
     ...{ faults, workload, tenants, duration, settle },

@@ -1,43 +1,47 @@
 import type { Case, Expectation } from "../scenario.ts";
+import { decideExpectation, getChange } from "./expectation-rule.ts";
+import { addUnchecked, isOwn, toUnchecked } from "./own-expectations.ts";
 
-/**
- * Prepares a case for faults, a workload or a length other than its own. Numeric expectations and
- * expected failures describe the original run, so they are dropped and reported, unless they are
- * required. All other checks stay on.
- */
-export function modifyCase(scenarioCase: Case, change: "faults" | "workload"): Case {
-  const dropped = scenarioCase.expect
-    .filter((each) => !survivesModification(each))
-    .map(({ property: { name }, expected }) => ({
-      name,
-      cause: "modified-scenario" as const,
-      reason: `${expected === "broken" ? "an expected failure" : "a numeric expectation"} applies only to the unmodified scenario`,
-    }));
+/** A later entry takes precedence if a case is changed in several ways. */
+const changeTexts = {
+  setup: "the setup differs from the demonstration's default",
+  workload: "the workload was changed",
+  faults: "the faults were changed",
+  baseline: "the faults were removed",
+} as const;
+
+/** Records a change of a case, and removes the expectations that `decideExpectation` skips. */
+export function modifyCase(scenarioCase: Case, change: keyof typeof changeTexts): Case {
+  const { expect, modified } = scenarioCase;
+  const skipped = expect.filter((each) => decideExpectation(each, change) === "skipped");
+  const dropped = skipped.map((each) => {
+    const subject = each.expected === "broken" ? "an expected failure" : "a numeric expectation";
+    return toDropped(each, `${subject} applies only to the unmodified scenario`);
+  });
+  const unchecked = skipped.filter(isOwn).map((each) => toUnchecked(each, changeTexts[change]));
+  const [earlier, order] = [getChange(scenarioCase), Object.keys(changeTexts)];
   return {
-    ...scenarioCase,
-    expect: scenarioCase.expect.filter(survivesModification),
-    modified: {
-      ...scenarioCase.modified,
-      ...(change === "faults" && { faults: true }),
-      ...(scenarioCase.expect.some(({ expected }) => expected === "broken") && {
-        expectedFailure: true,
+    ...addUnchecked(scenarioCase, unchecked),
+    expect: expect
+      .filter((each) => !skipped.includes(each))
+      .map((each) => {
+        const { isRequired, ...optional } = each;
+        return isRequired && decideExpectation(each, change) !== "required" ? optional : each;
       }),
-      dropped: [...(scenarioCase.modified?.dropped ?? []), ...dropped],
+    modified: {
+      ...modified,
+      change: order.indexOf(earlier) > order.indexOf(change) ? earlier : change,
+      ...((change === "faults" || change === "baseline") && { faults: true }),
+      ...(expect.some(({ expected }) => expected === "broken") && { expectedFailure: true }),
+      dropped: [...(modified?.dropped ?? []), ...dropped],
     },
   };
 }
 
-/** True if the case has a required expectation, so that no flag may remove it. */
-export const isRequiredCase = ({ expect }: Case): boolean =>
-  expect.some(({ isRequired }) => isRequired);
-
-/**
- * False for expected failures and numeric checks, which include checks of metrics ("figure") and of
- * coverage marks ("sometimes").
- */
-function survivesModification({ property, expected, isRequired }: Expectation): boolean {
-  if (isRequired) return true;
-  if (expected === "broken" || property.kind === "figure" || property.kind === "sometimes")
-    return false;
-  return property.kind === "invariant" || property.isNumeric !== true;
-}
+export const toDropped = (expectation: Expectation, reason: string) =>
+  ({
+    name: expectation.property.name,
+    cause: "modified-scenario",
+    reason,
+    ...(isOwn(expectation) && { isOwn: true as const }),
+  }) as const;

@@ -6,10 +6,10 @@
 import { predates } from "../../../sim/kernel/model-version.ts";
 import { hasName } from "../../../sim/parts/settings/setting.ts";
 import { listAllSettings } from "../runner/prepare/client-settings.ts";
-import { mapScenario, type Scenario } from "../scenario.ts";
+import { type Case, mapScenario, type Scenario } from "../scenario.ts";
 import { type ControlTarget, expandControls, findChoice, isSameValue } from "./controls.ts";
-import { isRequiredCase, modifyCase } from "./modified-case.ts";
-import { isBrokenOnPurpose } from "./under-random-faults.ts";
+import { modifyCase } from "./modified-case.ts";
+import { omitControlRuns } from "./under-random-faults.ts";
 import type { ScenarioOrigin } from "./variants.ts";
 
 type Changes = Readonly<Record<string, string>>;
@@ -47,16 +47,50 @@ export function classifySetup(
   return isDefault ? "default" : "listed";
 }
 
-/** In any setup but its default, a demonstration loses its bounds, expected failures and control runs. */
+/**
+ * Marks the cases of a demonstration whose setup has changed. In a built-in scenario, any change
+ * counts. In a user's file, a setting counts only if a control lists its value, or a case sets it.
+ */
 export function applySetupRule(scenario: Scenario, changes: Changes = {}): Scenario {
-  if (!scenario.isDemonstration || predates(scenario.modelVersion, "0.7.0")) return scenario;
-  if (classifySetup(scenario, changes) === "default") return scenario;
-  const names = listSetupChanges(scenario.file, changes).map(([name]) => name);
-  const change = names.some((it) => /\b(faults|randomFaults)\b/.test(it)) ? "faults" : "workload";
-  return mapScenario(scenario, (each) => {
-    const kept = each.cases.filter((it) => isRequiredCase(it) || !isBrokenOnPurpose(it));
-    const cases = kept.length > 0 ? kept : each.cases;
-    const skippedControlRuns = (each.skippedControlRuns ?? 0) + each.cases.length - cases.length;
-    return { ...each, cases: cases.map((it) => modifyCase(it, change)), skippedControlRuns };
-  });
+  const { isDemonstration, topic, file, modelVersion } = scenario;
+  if (!isDemonstration || predates(modelVersion, "0.7.0")) return scenario;
+  const setup = classifySetup(scenario, changes);
+  if (setup === "default") return scenario;
+  if (setup === "other" && topic === undefined && !predates(modelVersion, "0.8.0"))
+    return markReplacedValues(scenario, expandControls(changes, file?.controls));
+  const hasOtherFaults = listSetupChanges(file, changes).some(([name]) => faultKeys.test(name));
+  return mapScenario(scenario, (each) => changeCases(each, hasOtherFaults ? "faults" : "setup"));
+}
+
+const faultKeys = /\b(faults|randomFaults)\b/;
+
+/** Marks the cases of a demonstration's file whose faults, workload or own settings were replaced. */
+export function markReplacedValues(scenario: Scenario, changes: Changes = {}): Scenario {
+  const { file, isDemonstration, cases } = scenario;
+  if (!file || !isDemonstration) return scenario;
+  const isEdited = (keys: RegExp) => Object.keys(file.edits).some((it) => keys.test(it));
+  const hasOtherLoad =
+    file.editsCaseValues || isEdited(/\b(table|workload|tenants|phases|duration)\b/);
+  // A user who also edits the expectations has adapted them to the new values.
+  if (!isEdited(/\bexpect\b/) && (isEdited(faultKeys) || hasOtherLoad))
+    return changeCases(scenario, isEdited(faultKeys) ? "faults" : "setup");
+  const losesSetting = ({ system }: Case): boolean =>
+    Object.entries(changes).some(([name, text]) =>
+      system.settings.some((each) => hasName(each, name) && !each.isDefault && each.value !== text),
+    );
+  return {
+    ...scenario,
+    cases: cases.map((each) => (losesSetting(each) ? modifyCase(each, "setup") : each)),
+  };
+}
+
+function changeCases(scenario: Scenario, change: "setup" | "faults"): Scenario {
+  const kept = omitControlRuns(scenario.cases, change);
+  const cases = kept.length > 0 ? kept : scenario.cases;
+  const { skippedControlRuns = 0 } = scenario;
+  return {
+    ...scenario,
+    cases: cases.map((each) => modifyCase(each, change)),
+    skippedControlRuns: skippedControlRuns + scenario.cases.length - cases.length,
+  };
 }

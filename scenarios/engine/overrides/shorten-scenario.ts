@@ -1,4 +1,4 @@
-/** Shortens the workload of any scenario. See `modifyCase` for the checks that stay on. */
+/** Shortens the workload of any scenario. See `decideExpectation` for the checks that stay on. */
 
 import { acknowledgedWritesSurvive } from "../../../properties/checks/histories/acknowledged-writes-survive.ts";
 import { linearizable } from "../../../properties/checks/histories/linearizable.ts";

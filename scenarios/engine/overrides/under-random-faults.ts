@@ -1,7 +1,9 @@
-/** Adds faults drawn from the seed to any scenario. See `modifyCase` for the checks that stay on. */
+/** Adds faults drawn from the seed to any scenario. See `decideExpectation` for the checks that stay on. */
 
 import type { Case, Scenario } from "../scenario.ts";
-import { isRequiredCase, modifyCase } from "./modified-case.ts";
+import { type Change, isRequiredCase } from "./expectation-rule.ts";
+import { modifyCase } from "./modified-case.ts";
+import { keepCases } from "./own-expectations.ts";
 
 /**
  * Turns on random faults. `intensity` scales the faults, and 1 is the normal level. Control runs,
@@ -24,10 +26,12 @@ export const withRandomPriorities = (scenario: Scenario, depth: number): Scenari
 /** The answer describes the scenario's own faults, so it is dropped. */
 const withSoundCases = ({ answer: _, ...scenario }: Scenario): Scenario => ({
   ...scenario,
-  cases: scenario.cases
-    .filter((scenarioCase) => isRequiredCase(scenarioCase) || !isBrokenOnPurpose(scenarioCase))
-    .map((scenarioCase) => modifyCase(scenarioCase, "faults")),
+  cases: omitControlRuns(scenario.cases).map((each) => modifyCase(each, "faults")),
 });
+
+/** A control run's failure is expected only of the unchanged case, unless it is required. */
+export const omitControlRuns = (cases: readonly Case[], change?: Change): readonly Case[] =>
+  keepCases(cases, (each) => isRequiredCase(each, change) || !isBrokenOnPurpose(each));
 
 /** True if the case has no injected bug and expects no invariant to fail. */
 export const isSound = ({ system, breaksInvariants }: Case): boolean =>

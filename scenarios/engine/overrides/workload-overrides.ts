@@ -27,7 +27,7 @@ import {
   applyAttributeOverrides,
   rejectUnusedConditions,
 } from "./attribute-overrides.ts";
-import { isRequiredCase } from "./modified-case.ts";
+import { isRequiredCase } from "./expectation-rule.ts";
 import {
   applyReadLevelToIndexes,
   overrideQueriesAndScans,
@@ -78,7 +78,7 @@ export function applyWorkloadOverrides(
   const { cases, workload, compared, ...rest } = prepareForOtherWorkload(scenario);
   if (overrides.clients === 0) throw new RangeError("expected at least 1 client, got 0");
   // As in a scenario file itself, a rate without a total length fills the file's duration.
-  const keepsDuration = cases.some(isRequiredCase) && !hasOwnLength(overrides.rate);
+  const keepsDuration = cases.some((each) => isRequiredCase(each)) && !hasOwnLength(overrides.rate);
   const defaultLength =
     keepsDuration && cases.every((each) => !each.duration) ? scenario.duration : undefined;
   const length = resolveLength(overrides.rate ?? [], overrides.length ?? defaultLength);

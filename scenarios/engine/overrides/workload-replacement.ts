@@ -1,4 +1,4 @@
-/** Prepares any scenario for another workload. See `modifyCase` for the checks that stay on. */
+/** Prepares any scenario for another workload. See `decideExpectation` for the checks that stay on. */
 
 import type { Scenario } from "../scenario.ts";
 import { withoutControlRuns } from "./main-cases.ts";

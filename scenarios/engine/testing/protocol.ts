@@ -1,10 +1,10 @@
 import { clientEnvironment } from "../../../properties/checks/model-checker/client-environment.ts";
 import type { Guarantee } from "../../../properties/contracts/guarantee.ts";
-import type { RoleStatus, SmallGroup } from "../../../properties/contracts/system-checks.ts";
-import {
-  type SystemChecks,
-  type SystemUnderTest,
-  underTest,
+import type {
+  RoleStatus,
+  SmallGroup,
+  SystemChecks,
+  SystemUnderTest,
 } from "../../../properties/contracts/system-checks.ts";
 import type { Timing } from "../../../properties/contracts/timing.ts";
 import { defaultTiming } from "../../../properties/contracts/timing.ts";
@@ -24,6 +24,7 @@ import {
 } from "../../../sim/parts/settings/setting.ts";
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import {
+  attachUserChecks,
   checkKeys,
   driverKeys,
   guaranteeKeys,
@@ -139,7 +140,7 @@ export function protocol<Table extends Settings = Record<never, never>>(
     ...(posture && { posture }),
     with: (changes) => withValues({ ...values, ...parseSettingChanges(name, table, changes) }),
   });
-  return underTest(
+  return attachUserChecks(
     withValues(defaults(table)),
     {
       invariants: [],

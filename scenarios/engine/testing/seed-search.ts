@@ -1,6 +1,8 @@
 import type { SearchEvidence } from "../../../properties/outcome/evidence.ts";
+import { describeUnchecked } from "../../../properties/outcome/unchecked-expectations.ts";
 import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
+import type { Variant } from "../../../properties/results/study-result.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
 import { skipFaultGuards } from "../runner/evaluate/fault-effects.ts";
 import type { Scenario } from "../scenario.ts";
@@ -29,12 +31,15 @@ export class SeedSearch {
   }
 
   /** Yields each result, and keeps only the totals. */
-  *run<Result extends RunResult>(runSeed: (seed: number) => Result): Generator<Result> {
+  *run<Result extends RunResult>(
+    runSeed: (seed: number) => Result,
+    variant?: Variant,
+  ): Generator<Result> {
     const progress = new Progress(this.name);
     for (const [index, seed] of this.seeds.entries()) {
       progress.report(`${index} of ${counted(this.seeds.length, "seed")} done`);
       const result = skipFaultGuards(runSeed(seed));
-      this.totals.add(seedOutcome(result));
+      this.totals.add({ ...seedOutcome(result), variant });
       for (const each of result.cases) {
         for (const { name, expected, verdict, reason } of each.properties) {
           if (expected !== "holds" || verdict !== "unknown" || this.undecided.has(name)) continue;
@@ -52,14 +57,22 @@ export class SeedSearch {
   /** @throws Error if the verdict is unknown */
   requireConclusive(): SearchEvidence {
     const { verdict, evidence, blocked, idle, emptyReason } = this.totals.decide();
-    if (verdict !== "unknown") return evidence;
+    if (verdict !== "unknown") {
+      warnOfUnchecked(this.name, evidence);
+      return evidence;
+    }
     for (const [check, sentence] of this.undecided)
       if (blocked === 0 || check !== "system-checked") throw new Error(sentence);
     const [neverFailed] = idle;
     throw new Error(
       neverFailed === undefined
-        ? `The result of ${this.name} is unknown: ${emptyReason ?? "no check was expected to pass."}`
+        ? `The result of ${this.name} is unknown: ${emptyReason ?? "no check was expected to pass."}${describeUnchecked(evidence.unchecked)}`
         : `${getCheckName(neverFailed.property)} (${neverFailed.case}) of ${this.name} was expected to fail on one of ${counted(this.seeds.length, "seed")}, and did not.`,
     );
   }
+}
+
+/** A passing test shows no result, so the expectations that it skipped must be printed. */
+export function warnOfUnchecked(subject: string, { unchecked }: SearchEvidence): void {
+  if (unchecked) console.warn(`quorate: ${subject}:${describeUnchecked(unchecked)}`);
 }

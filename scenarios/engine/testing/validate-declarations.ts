@@ -2,6 +2,7 @@
 
 import { type Guarantee, guaranteeKinds } from "../../../properties/contracts/guarantee.ts";
 import {
+  getSystemChecks,
   type SystemChecks,
   type SystemUnderTest,
   underTest,
@@ -29,6 +30,7 @@ export const guaranteeKeys: OptionKeys<Guarantee> = {
 };
 
 export const checkKeys: OptionKeys<SystemChecks> = {
+  userChecks: false,
   getTitle: true,
   optional: true,
   status: true,
@@ -93,7 +95,23 @@ export function validatedUnderTest(
 ): SystemUnderTest {
   validateOptions("underTest", checks, checkKeys);
   if (driver !== undefined) validateOptions("underTest", driver, driverKeys);
-  return underTest(system, checks, driver);
+  return attachUserChecks(system, checks, driver);
+}
+
+/** The guarantees and invariants that a built-in system already has do not become the user's. */
+export function attachUserChecks(
+  system: System,
+  checks: SystemChecks,
+  driver?: Driver,
+): SystemUnderTest {
+  const listDeclared = ({ guarantees = [], invariants = [] }: SystemChecks) => [
+    ...guarantees.map(({ property }) => property),
+    ...invariants,
+  ];
+  const earlier = getSystemChecks(system);
+  const builtIn = listDeclared(earlier).filter((each) => !earlier.userChecks?.includes(each));
+  const userChecks = listDeclared(checks).filter((each) => !builtIn.includes(each));
+  return underTest(system, { ...checks, userChecks }, driver);
 }
 
 /**

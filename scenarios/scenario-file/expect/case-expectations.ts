@@ -5,9 +5,11 @@
  */
 
 import { defineMetricCheck } from "../../../properties/contracts/property.ts";
+import { toUserExpectation } from "../../engine/expectation.ts";
 import { createUndecided } from "../../engine/runner/evaluate/required-expectations.ts";
 import { type Case, type Expectation, holds } from "../../engine/scenario.ts";
 import { InputError } from "../../inputs/parsing.ts";
+import type { Entry } from "../entry.ts";
 import type { FileExpectation } from "./metric-bounds.ts";
 
 /**
@@ -37,9 +39,20 @@ export function bindExpectations(
       );
     }
   };
-  const resolved = expectations.map(resolveForSystem);
+  const resolved = expectations.map(
+    (each): Expectation => ({
+      ...toUserExpectation(resolveForSystem(each)),
+      key: formatKey(each.entry),
+    }),
+  );
   if (!expectations.some((each) => each.expectsFailures)) resolved.push(holds(servesRequests));
   return resolved.map((each) => ({ ...each, isRequired: true }));
+}
+
+/** A check in a list is identified by its name, because the lists of several levels are merged. */
+function formatKey({ path, value }: Entry): string {
+  const [key, name] = path.slice(path.lastIndexOf("expect") + 1);
+  return key === "holds" ? `${key}.${value}` : key === "metrics" ? `${key}.${name}` : `${key}`;
 }
 
 export const servesRequests = defineMetricCheck({

@@ -39,6 +39,7 @@ import { summarizeCase } from "./result-summary.ts";
 import { collectSystemMetrics, measureCase, measureFinalCopies } from "./run-metrics.ts";
 import { selectChecks } from "./select-checks.ts";
 import { collectAffected, collectSystemFacts, findTimeline } from "./system-facts.ts";
+import { listUncheckedExpectations } from "./unchecked-expectations.ts";
 export interface SimulatedCase {
   readonly scenarioCase: Case;
   readonly assembled: Assembled;
@@ -199,7 +200,11 @@ export function buildCaseResult(
     ...observers.recorders.flatMap((each) => each.curves?.() ?? []),
   ];
   const allSkipped = [...skipped, ...(caseVerdict.skipped ?? [])];
-  const evidence = collectEvidence(assembled, history, simulation.now, allSkipped);
+  const unchecked = listUncheckedExpectations(scenarioCase, properties, allSkipped);
+  const evidence = {
+    ...collectEvidence(assembled, history, simulation.now, allSkipped),
+    ...(unchecked.length > 0 && { unchecked }),
+  };
   const staleReads = summarizeStaleness(staleness.reads, staleCause, history.scopes?.rolledBack);
   const missedFaults = countMissedEntries(scenarioCase, assembled);
   const faultEffects = listFaultEffects(assembled, simulation);

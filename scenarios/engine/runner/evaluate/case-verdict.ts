@@ -30,6 +30,7 @@ import { isServed, mayWrite } from "../../../../sim/client/request-classes.ts";
 import type { InvariantViolation } from "../../../../sim/kernel/assert.ts";
 import type { World } from "../../../../sim/kernel/observer.ts";
 import { readField } from "../../../../sim/parts/settings/released-fields.ts";
+import { decideExpectation, getChange } from "../../overrides/expectation-rule.ts";
 import { isValidForPrefix } from "../../overrides/shorten-scenario.ts";
 import type { Case, Expectation } from "../../scenario.ts";
 import { orderByCause, toPropertyResult } from "./check-result.ts";
@@ -94,9 +95,10 @@ export function evaluateCase(scenarioCase: Case, evidence: CaseEvidence): CaseVe
   const guarantees = (evidence.guarantees ?? []).flatMap((each) =>
     evaluateExpectation(each, evidence),
   );
-  // A scenario can expect more than the system guarantees only under its own faults and workload.
+  const change = getChange(scenarioCase);
   const expectations = scenarioCase.expect.filter(
-    (each) => each.isRequired || !scenarioCase.modified || !isExempt(each.property, evidence),
+    (each) =>
+      decideExpectation(each, change) !== "if-guaranteed" || !isExempt(each.property, evidence),
   );
   const named = new Set(expectations.map(({ property }) => property.name));
   const invariants = evidence.invariants
@@ -119,15 +121,18 @@ export function evaluateCase(scenarioCase: Case, evidence: CaseEvidence): CaseVe
   // A check that had nothing to examine normally makes the verdict unknown. It is skipped instead
   // if it is a system guarantee, if the user changed the faults or workload, or if it is an
   // invariant of a case with a required expectation, whose workload may have no writes.
-  const isModified = (scenarioCase.modified ?? scenarioCase.isUnderAnotherLoad) !== undefined;
   const hasRun =
     evidence.stopped === undefined && (evidence.hasClients === false || servedWorkload(evidence));
   const isUserCase = scenarioCase.expect.some((each) => each.isRequired);
   const fileInvariants = hasRun && isUserCase ? invariants : [];
-  const skippable = hasRun && isModified ? rows : [...guarantees, ...fileInvariants];
+  const skippable = hasRun && change !== "none" ? rows : [...guarantees, ...fileInvariants];
   const isRequired = ({ name }: PropertyResult): boolean =>
     scenarioCase.expect.some((each) => each.isRequired && each.property.name === name);
-  const skipped = skippable.filter((row) => hadNothingToCheck(row) && !isRequired(row));
+  const needsResult = ({ name }: PropertyResult): boolean =>
+    expectations.some(
+      (each) => each.property.name === name && decideExpectation(each, change) === "required",
+    );
+  const skipped = skippable.filter((row) => hadNothingToCheck(row) && !needsResult(row));
   const retained = rows
     .filter((row) => !skipped.includes(row))
     .map((row) => (isRequired(row) ? { expectation: expectationVerdict(row), ...row } : row));

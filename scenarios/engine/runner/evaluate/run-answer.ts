@@ -18,6 +18,7 @@ import {
 } from "../../../../properties/outcome/fact-text.ts";
 import { capitalize } from "../../../../properties/outcome/findings.ts";
 import { qualifyCheck } from "../../../../properties/outcome/standing-text.ts";
+import { describeUncheckedInRun } from "../../../../properties/outcome/unchecked-expectations.ts";
 import {
   expectsFailure,
   getCaseLabel,
@@ -56,12 +57,13 @@ export function answerRun(
   const subject =
     isListed && run.cases.every(hasValidMetrics) ? buildSubject(scenario, run) : undefined;
   const explanation = answer ? joinAnswer(scenario, answer) : describeOwnCase(scenario, run);
+  const unchecked = describeUncheckedInRun(run.cases);
   return {
-    sentence,
+    sentence: answer ? sentence : sentence + unchecked,
     ...(cause && { cause }),
     ...(subject && { subject }),
     ...(explanation && { explanation }),
-    ...(run.verdict === "holds" && { checkSummary: describeChecks(scenario, run) }),
+    ...(run.verdict === "holds" && { checkSummary: describeChecks(scenario, run) + unchecked }),
   };
 }
 
@@ -152,12 +154,12 @@ function summarizeCases(scenario: Scenario, run: RunCases): string {
   );
 }
 
-/** The author of a scenario module must not mistake a dropped expectation for one that was met. */
+/** Describes what a change has removed, apart from the user's expectations, which get a reason. */
 function describeDroppedExpectations(scenario: Scenario): string {
   const { isDemonstration, generate, cases, skippedControlRuns = 0 } = scenario;
   const names = cases
     .flatMap(({ modified }) => modified?.dropped ?? [])
-    .flatMap(({ name, cause }) => (cause === "modified-scenario" ? [name] : []));
+    .flatMap(({ name, cause, isOwn }) => (cause === "modified-scenario" && !isOwn ? [name] : []));
   const skipped = [
     ...(names.length > 0 ? [countOf(names.length, "expectation")] : []),
     ...(skippedControlRuns > 0 ? [countOf(skippedControlRuns, "control run")] : []),
@@ -171,9 +173,13 @@ function describeDroppedExpectations(scenario: Scenario): string {
 function describeChecks(scenario: Scenario, run: RunCases): string {
   const { cases } = run;
   const fileChecks = scenario.cases.flatMap(({ column, expect }, index) =>
-    (column ? cases[index]!.properties : []).filter(
+    cases[index]!.properties.filter(
       ({ name }) =>
-        name !== "serves-requests" && expect.some(({ property }) => property.name === name),
+        name !== "serves-requests" &&
+        expect.some(
+          ({ property, isRequired, key }) =>
+            property.name === name && (column || (isRequired && key)),
+        ),
     ),
   );
   const labels = new Set(

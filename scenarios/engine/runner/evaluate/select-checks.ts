@@ -11,6 +11,7 @@ import {
 } from "../../../../properties/contracts/property.ts";
 import { getSystemChecks } from "../../../../properties/contracts/system-checks.ts";
 import type { SkippedCheck } from "../../../../properties/results/verdict.ts";
+import { decideExpectation, getChange } from "../../overrides/expectation-rule.ts";
 import { isValidForPrefix } from "../../overrides/shorten-scenario.ts";
 import { isBrokenOnPurpose } from "../../overrides/under-random-faults.ts";
 import { type Case, type Expectation, holds } from "../../scenario.ts";
@@ -76,22 +77,23 @@ export function selectChecks(
     exemptions.set(each, start !== undefined && failsBefore(start, each) ? undefined : skip);
     return exemptions.get(each);
   };
-  const skipped = [...(scenarioCase.modified?.dropped ?? [])];
+  const skipped: SkippedCheck[] = (scenarioCase.modified?.dropped ?? []).map(
+    ({ isOwn: _, ...each }) => each,
+  );
   const keep = (name: string, skip: Skip | undefined): boolean => {
     if (skip !== undefined) skipped.push({ name, ...skip });
     return skip === undefined;
   };
 
-  // A scenario may expect more than the system guarantees, but only under its own faults and
-  // workload. In a modified run, an expectation is therefore dropped if a matching guarantee does
-  // not apply. A guarantee matches by its own name or by a name in its `covers` list.
+  // A guarantee matches an expectation by its own name, or by a name in its `covers` list.
+  const isGuaranteed = ({ name }: Property): boolean =>
+    declared
+      .filter(({ property, covers }) => property.name === name || covers?.includes(name))
+      .every((each) => keep(name, findExemption(each) ?? explainLongWait(each, watch)));
   const expect = scenarioCase.expect.filter(
-    ({ property: { name }, isRequired }) =>
-      isRequired ||
-      scenarioCase.modified === undefined ||
-      declared
-        .filter(({ property, covers }) => property.name === name || covers?.includes(name))
-        .every((each) => keep(name, findExemption(each) ?? explainLongWait(each, watch))),
+    (each) =>
+      decideExpectation(each, getChange(scenarioCase)) !== "if-guaranteed" ||
+      isGuaranteed(each.property),
   );
 
   const expectedNames = new Set(scenarioCase.expect.map(({ property }) => property.name));

@@ -42,7 +42,7 @@ interface FalseExpectation {
 
 const kinds: Record<string, FalseExpectation> = {
   "a bound": {
-    label: /write.*latency/i,
+    label: /write p99/,
     expect: { metrics: { writeLatencyP99: { max: "0.001ms" } } },
     code: `q.holds(q.metricWithin("writeLatencyP99", { max: 1 }))`,
   },
@@ -232,5 +232,5 @@ for (const [index, { name, kind, place, content, flags = "" }] of subjects.entri
           wrong.push(`${runnerName} with ${modifier}: exit code ${code}, ${said}`);
       }
     }
-    t.deepEqual(wrong, []);
+    t.deepEqual(wrong, [], wrong.join("\n"));
   });

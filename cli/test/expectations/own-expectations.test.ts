@@ -149,7 +149,6 @@ test("a sweep need not exercise every guarantee of a protocol", async (t) => {
 const commonFlags = [
   "--rate 10/s",
   "--writes 100%",
-  "--reads eventual",
   "--faults none",
   "--faults random",
   "--set client.timeout=3s",

@@ -161,7 +161,7 @@ export function measureHistory(
 }
 
 export function buildCaseResult(
-  { scenarioCase, assembled, simulation, observers, stopped }: SimulatedCase,
+  run: SimulatedCase,
   {
     checkInputs: { history },
     skipped,
@@ -183,6 +183,7 @@ export function buildCaseResult(
   { fingerprint, ...names }: CaseIdentity,
   listsEveryLag = false,
 ) {
+  const { scenarioCase, assembled, simulation, observers, stopped } = run;
   const { system, clientSettings, schedule, network } = assembled;
   const { faultWarnings = [], namedMetrics = [] } = assembled;
   const { verdict } = caseVerdict;
@@ -199,12 +200,7 @@ export function buildCaseResult(
     ...staleness.curves,
     ...observers.recorders.flatMap((each) => each.curves?.() ?? []),
   ];
-  const allSkipped = [...skipped, ...(caseVerdict.skipped ?? [])];
-  const unchecked = listUncheckedExpectations(scenarioCase, properties, allSkipped);
-  const evidence = {
-    ...collectEvidence(assembled, history, simulation.now, allSkipped),
-    ...(unchecked.length > 0 && { unchecked }),
-  };
+  const evidence = collectEvidence(run, history, skipped, caseVerdict);
   const staleReads = summarizeStaleness(staleness.reads, staleCause, history.scopes?.rolledBack);
   const missedFaults = countMissedEntries(scenarioCase, assembled);
   const faultEffects = listFaultEffects(assembled, simulation);
@@ -281,14 +277,16 @@ export function buildCaseResult(
 
 /** Builds a result that has only the checks and the evidence, which is all that a search stores. */
 export function buildResultWithoutMetrics(
-  { assembled, simulation: { events, now } }: SimulatedCase,
+  run: SimulatedCase,
   { checkInputs: { history }, skipped }: Inspection,
-  { verdict, properties, skipped: unexercised = [] }: CaseVerdict,
+  caseVerdict: CaseVerdict,
   identity: CaseIdentity,
 ): CaseResult {
+  const { events, now } = run.simulation;
+  const { verdict, properties } = caseVerdict;
   return {
     ...identity,
-    system: assembled.system.name,
+    system: run.assembled.system.name,
     verdict,
     sentence: "",
     events,
@@ -297,22 +295,22 @@ export function buildResultWithoutMetrics(
     measures: {},
     faults: [],
     settings: [],
-    evidence: collectEvidence(assembled, history, now, [...skipped, ...unexercised]),
+    evidence: collectEvidence(run, history, skipped, caseVerdict),
   };
 }
 
 /**
  * Counts what a run exercised: faults injected, requests served, and writes acknowledged and read
  * back.
- *
- * @param now the time at which the run ended, which is during the workload if it was stopped
  */
 function collectEvidence(
-  { schedule, phases, deployment }: Assembled,
+  { scenarioCase, assembled: { schedule, phases, deployment }, simulation: { now } }: SimulatedCase,
   history: History,
-  now: number,
-  skipped: readonly SkippedCheck[],
+  unselected: readonly SkippedCheck[],
+  { properties, skipped: unexercised = [] }: CaseVerdict,
 ): RunEvidence {
+  const skipped = [...unselected, ...unexercised];
+  const unchecked = listUncheckedExpectations(scenarioCase, properties, skipped);
   const { acknowledged: writesAcknowledged, readBack: writesReadBack } = assessDurability(history);
   let [requestsServed, writesAttempted] = [0, 0];
   for (const operation of history.operations) {
@@ -322,5 +320,13 @@ function collectEvidence(
   }
   const started = schedule.filter(({ from }) => from < Math.min(now, phases.loadEnds));
   const faults = filterEffectiveFaults(started, deployment.machines).length;
-  return { faults, requestsServed, writesAttempted, writesAcknowledged, writesReadBack, skipped };
+  return {
+    faults,
+    requestsServed,
+    writesAttempted,
+    writesAcknowledged,
+    writesReadBack,
+    skipped,
+    ...(unchecked.length > 0 && { unchecked }),
+  };
 }

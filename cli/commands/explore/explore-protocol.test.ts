@@ -101,7 +101,7 @@ for (const [title, before, after, flags, code, message] of [
     `${customChecks}${declaration} checks,`,
     "",
     0,
-    /within the bound\.\n/,
+    /within the bound\. The expectations? "linearizable".* not checked/,
   ],
   [
     "a custom check can fail",

@@ -59,6 +59,7 @@ export type {
   FoundAnomaly,
   SkipCause,
   SkippedCheck,
+  UncheckedExpectation,
   Verdict,
 } from "../../properties/results/verdict.ts";
 export type { ConsistencyGuarantee, ReadLevels } from "../../sim/client/driver.ts";

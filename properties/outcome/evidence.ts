@@ -1,6 +1,6 @@
 /** Sums the evidence for a verdict over cases and runs, and formats it as text. */
 
-import { countOf, countText } from "../../sim/parts/text/number-text.ts";
+import { countOf, countText, lengthText } from "../../sim/parts/text/number-text.ts";
 import { getCheckName } from "../results/check-aliases.ts";
 import type { CaseResult, RunEvidence } from "../results/run-result.ts";
 import type { SeedEvidence } from "../results/study-result.ts";
@@ -68,7 +68,9 @@ function listCaveats(result: CaseResult): NonNullable<SeedEvidence["caveats"]> {
   const caveats = result.properties.flatMap((check) => {
     // An invariant that passed says nothing to the application.
     const isMinor = check.kind === "invariant" && check.verdict === "holds";
-    const reason = !isMinor && qualifyCheck(check, result);
+    const reason =
+      (!isMinor && qualifyCheck(check, result)) ||
+      (check.lateBy && `held ${lengthText(check.lateBy)} later than estimated`);
     return reason ? { name: check.name, reason } : [];
   });
   // Freshness is measured even if the run has no check for it.
@@ -207,7 +209,7 @@ export function describeCaveats(
     "caveats",
     caveats.map((each) => ({
       name: each.runs === runs ? each.name : `${each.name} (${countOf(each.runs, "run")})`,
-      reason: omitted.includes(each.reason) ? "not guaranteed; --verbose says why" : each.reason,
+      reason: omitted.includes(each.reason) ? "--verbose says why" : each.reason,
     })),
   );
 }

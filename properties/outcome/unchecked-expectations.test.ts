@@ -39,9 +39,9 @@ test("another seed can decide an expectation, but another case or value cannot",
 });
 
 test("an omitted case is named only if no run had it", (t) => {
-  const [one, two] = ["one", "two"].map((reason) => skip({ reason, isOmitted: true }));
+  const [one, two] = ["one", "two"].map((scope) => skip({ scope, isOmitted: true }));
   t.is(describe(["", [], one!], ["", [], two!]), "");
-  t.regex(describe(["", ["x"], one!], ["", ["x"], one!]), /because one/);
+  t.regex(describe(["", ["x"], one!], ["", ["x"], one!]), /checked for one/);
 });
 
 test("empty runs count once per run, in any order, and only if the check never ran", (t) => {

@@ -45,7 +45,9 @@ export function describeUncheckedInRun(cases: readonly CaseResult[]): string {
   const hasRun = (name: string) =>
     cases.some(({ properties }) => properties.some((row) => row.name === name));
   return describeUnchecked(
-    listUncheckedByCase(cases).map((each) => (hasRun(each.name) ? each : omitScope(each))),
+    listUncheckedByCase(cases).map((each) =>
+      each.isOmitted || hasRun(each.name) ? each : omitScope(each),
+    ),
   );
 }
 
@@ -107,7 +109,11 @@ export class UncheckedTotals {
           const hasRun = points.some(
             (it) => it.scenario === scenario && it.checks.has(example.name),
           );
-          const parts = [hasScenarios && scenario, hasRun && example.scope, hasRun && values];
+          const parts = [
+            hasScenarios && scenario,
+            (hasRun || example.isOmitted) && example.scope,
+            hasRun && values,
+          ];
           const scope = parts.filter(Boolean).join(" with ");
           const expectation = { ...omitScope(example), ...(scope && { scope }) };
           return { expectation, values, skippedRuns, isEmpty: example.needsEvidence && !hasRun };
@@ -126,8 +132,8 @@ export class UncheckedTotals {
   }
 }
 
-const identify = ({ name, scope, isOmitted, reason }: UncheckedExpectation): string =>
-  JSON.stringify([name, scope, isOmitted && reason]);
+const identify = ({ name, scope, isOmitted }: UncheckedExpectation): string =>
+  JSON.stringify([name, scope, isOmitted]);
 
 const rankExample = ({ needsEvidence, reason }: UncheckedExpectation): string =>
   `${needsEvidence ? 0 : 1}${reason}`;

@@ -252,6 +252,8 @@ export interface TradeOffs
   /** The latencies of one unreplicated server under the same requests, without faults. */
   readonly baseline?: Measures;
   readonly systems: readonly TradeOff[];
+  /** The user's expectations that the run with the network partition did not decide. */
+  readonly unchecked?: readonly UncheckedExpectation[];
 }
 
 export interface TradeOff {

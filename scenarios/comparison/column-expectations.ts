@@ -15,12 +15,14 @@ export function listColumnExpectations(
   scenario: Scenario,
   contender: Contender,
   { ownCase, system, setup }: Column,
+  hasOwnFaults: boolean,
 ): Case["expect"] {
   const { name } = contender;
   if (scenario.omitted?.some((each) => each.name === name)) return [];
   const { forOthers: file } = (scenario.cases[0]!.column ?? {}) as Partial<FileColumn>;
   if (file && !ownCase) return file.bindExpectations({ system, ...setup }, name);
-  const isOwnColumn = ownCase && hasOwnLevel(contender) && runsOwnLoad(scenario, ownCase);
+  const isOwnColumn =
+    hasOwnFaults && ownCase && hasOwnLevel(contender) && runsOwnLoad(scenario, ownCase);
   // Every column checks the guarantees of its system anyway.
   return (ownCase ?? findBaseCase(scenario)).expect.filter((each) =>
     ["required", "applies"].includes(decideExpectation(each, isOwnColumn ? "workload" : "system")),
@@ -30,6 +32,7 @@ export function listColumnExpectations(
 interface FinishedColumn {
   readonly contender: Contender;
   readonly column: Column;
+  readonly expect: Case["expect"];
   readonly result: ComparedSystem;
 }
 
@@ -38,11 +41,8 @@ export function listUncheckedInComparison(
   columns: readonly FinishedColumn[],
 ): readonly UncheckedExpectation[] {
   const base = findBaseCase(scenario);
-  const applied = columns.map(({ contender, column }) => ({
-    system: column.system,
-    expect: listColumnExpectations(scenario, contender, column),
-  }));
-  const compared = [...new Set([base, ...columns.flatMap(({ column }) => column.ownCase ?? [])])];
+  const applied = columns.map(({ column: { system }, expect }) => ({ system, expect }));
+  const compared = [...new Set(columns.map(({ column }) => column.ownCase ?? base))];
   const unapplied = compared.flatMap((each) => {
     const own = columns.filter(
       ({ contender, column: { ownCase = base, system } }) =>
@@ -52,12 +52,14 @@ export function listUncheckedInComparison(
     const checks = runsOwnLoad(scenario, each)
       ? own.flatMap(({ result }) => result.evidence?.checks ?? [])
       : [];
-    return listMissing(each, applied, "no column runs the scenario exactly as written").filter(
-      ({ name }) => !checks.includes(name),
-    );
+    return listMissing(
+      each,
+      applied,
+      "a comparison does not run the case exactly as written",
+    ).filter(({ name }) => !checks.includes(name));
   });
   const skipped = columns.flatMap(({ result: { name, evidence } }) =>
-    (evidence?.unchecked ?? []).map((each) => ({ ...each, scope: name })),
+    (evidence?.unchecked ?? []).map((each) => ({ scope: name, ...each })),
   );
   return [...skipped, ...unapplied, ...listOmitted(scenario.cases, [...compared, ...applied])];
 }

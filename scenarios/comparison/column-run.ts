@@ -21,6 +21,7 @@ import type { CaseSample } from "../../properties/results/study-result.ts";
 import { sampleCase } from "../../properties/study/sample.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import { hasName, toStandardSettings } from "../../sim/parts/settings/setting.ts";
+import { lengthText } from "../../sim/parts/text/number-text.ts";
 import type { Progress } from "../engine/run.ts";
 import { describeFaultBands } from "../engine/runner/evaluate/fault-bands.ts";
 import { describeUnusedFault, skipFaultGuards } from "../engine/runner/evaluate/fault-effects.ts";
@@ -125,12 +126,14 @@ export function runColumn(
     })),
   ];
   const { readWarnings = [] } = assembled;
+  const lateBy = Math.max(...result.properties.map((each) => each.lateBy ?? 0));
   const notes = [
     ...column.notes,
     ...readWarnings,
     ...(capacity && !capacity.isYes ? [`capacity answer: ${capacity.sentence.slice(0, -1)}`] : []),
     ...faultEffects.flatMap((each) => (each.reason ? describeUnusedFault(each) : [])),
     ...describeShortFault(assembled, summary.leadership),
+    ...(lateBy > 0 ? [`it recovered ${lengthText(lateBy)} later than estimated`] : []),
     ...lagSubjects.flatMap(([kind, subject]) => {
       const settings = findAssumedDelay(result.facts, kind);
       return settings ? `its ${subject} lag is ${describeAssumedSettings(settings)}` : [];

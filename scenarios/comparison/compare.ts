@@ -163,12 +163,14 @@ export function planComparison(
     ...(notes.length === 0 ? {} : { notes }),
     ...(extension && { extendedBy: extension.extendedBy }),
   };
+  const listExpectations = (index: number) =>
+    listColumnExpectations(original, contenders[index]!, columns[index]!, input === original);
   return {
     count: contenders.length,
     run(index) {
       const contender = contenders[index]!;
       const { name } = contender;
-      const expect = listColumnExpectations(original, contender, columns[index]!);
+      const expect = listExpectations(index);
       const run = (column: Column) =>
         runColumn(name, setup, column, expect, seed, (done) => onProgress?.(name, done));
       // Without shared requests, a column draws its own at the comparison's rate.
@@ -182,6 +184,7 @@ export function planComparison(
           result,
           contender: contenders[index]!,
           column: columns[index]!,
+          expect: listExpectations(index),
         })),
       );
       return {

@@ -95,6 +95,7 @@ function combineRuns(
     deadline,
     cut: duringPartition.faults[0]!,
     baseline: server.figures,
+    ...(duringPartition.unchecked && { unchecked: duringPartition.unchecked }),
     systems: contenders.map(({ name, system }, index): TradeOff => {
       const listed = listedSystems.find((each) => each.name === system.name);
       return {

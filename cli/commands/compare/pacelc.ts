@@ -1,3 +1,4 @@
+import { describeUnchecked } from "../../../properties/outcome/unchecked-expectations.ts";
 import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import type { TradeOff, TradeOffs } from "../../../properties/results/comparison-result.ts";
 import {
@@ -73,7 +74,15 @@ type Column = readonly [head: string, text: (system: TradeOff) => Cell["text"]];
 function renderText(
   io: Io,
   { flags }: CompareRequest,
-  { scenario, requests, requestsInCut = requests.count, cut, baseline, systems }: TradeOffs,
+  {
+    scenario,
+    requests,
+    requestsInCut = requests.count,
+    cut,
+    baseline,
+    systems,
+    unchecked,
+  }: TradeOffs,
   replay: string,
 ): string {
   const [width, paint] = [getOutputWidth(io.out), createPaint(io.out, io, flags.color)];
@@ -126,6 +135,7 @@ function renderText(
     classifications.length === 0
       ? ""
       : `\npublished PACELC classifications\n${renderFields([...new Map(classifications)], width)}`,
+    unchecked ? `${printable(describeUnchecked(unchecked).trim())}\n` : "",
     `replay: ${printable(replay)}\n`,
   ].join("");
 }

@@ -105,7 +105,7 @@ export async function loadComparison(io: Io, input: CompareInput): Promise<Compa
       ({ comparable }) => comparable,
     );
     throw new UsageError(
-      `${name} ${reason}; expected one of the ${counted(comparableScenarios.length, "scenario")} that \`quorate compare\` lists, such as cp-vs-ap`,
+      `${name} ${reason}; expected one of the ${counted(comparableScenarios.length, "scenario")} that \`quorate compare\` lists, such as cp-vs-ap, or a scenario file`,
     );
   }
   if (faults.schedule !== undefined) {

@@ -120,6 +120,13 @@ export function storeComparison(
   updateStoreIndex(io);
 }
 
+/** Without these, an expectation that was not checked would read as the cause of the verdict. */
+const verdictTexts = {
+  holds: "no check failed unexpectedly.",
+  broken: "a check failed, as shown above.",
+  unknown: "a check was undecided, as shown above.",
+};
+
 function renderText(io: Io, { flags, seedFrom }: CompareRequest, comparison: Comparison): string {
   const { scenario, question, seed, systems, notes = [] } = comparison;
   const [width, paint] = [getOutputWidth(io.out), createPaint(io.out, io, flags.color)];
@@ -159,7 +166,7 @@ function renderText(io: Io, { flags, seedFrom }: CompareRequest, comparison: Com
       ].join(" "),
     ]),
     render(lines),
-    `${renderParagraph(scorecard.headline, width, paint.bold)}verdict: ${paint.verdict[verdict](verdict)}${unchecked && ` —${printable(unchecked)}`}\n`,
+    `${renderParagraph(scorecard.headline, width, paint.bold)}verdict: ${paint.verdict[verdict](verdict)}${unchecked && ` — ${verdictTexts[verdict]}${printable(unchecked)}`}\n`,
   ]
     .filter(Boolean)
     .join("\n");

@@ -36,7 +36,7 @@ test("a module's check fails under a workload flag, and is named under other fau
   t.regex((await type(`run ./a.mjs ${once} --rate 10/s`)).text, /broken.*lost 28 of/);
   t.regex(
     (await type(`run ./a.mjs ${once} --faults random`)).text,
-    /holds.*"acknowledged writes survive" was not checked, because a failover can roll back/,
+    /holds.*"acknowledged writes survive" was not checked, because the faults were changed.*set isRequired/,
   );
 });
 
@@ -99,7 +99,7 @@ test("a bound that is added to a copy applies under a listed value of a control 
   await type("new scenario a.yaml --from leader-election");
   const copy = readFileSync(path("a.yaml"), "utf8");
   writeFileSync(path("a.yaml"), copy.replace("expect: {", "expect: { maxOutage: 3s,"));
-  t.regex((await type(`run a.yaml ${once}`)).text, /holds.*met the file's 1 expectation/);
+  t.regex((await type(`run a.yaml ${once}`)).text, /holds.*met the file's 3 expectations/);
   t.is((await type(`run a.yaml ${once} --set lease=4s`)).code, 1);
 });
 
@@ -167,3 +167,24 @@ for (const words of [
       t.is(code, 0, `${flags}: ${text}`);
     }
   });
+
+test("run and compare name the limit of a system that they leave out", async (t) => {
+  const systems = [{ system: "postgres", expect: { maxOutage: "1s" } }, "cassandra:QUORUM"];
+  const file = { systems, workload: { rate: "10/s" }, duration: "1s" };
+  const { type } = createProject(t, { "a.yaml": JSON.stringify(file) });
+  for (const line of [`run a.yaml ${once} --system`, `compare a.yaml ${compared}`])
+    t.regex(
+      (await type(`${line} cassandra:QUORUM`)).text,
+      /not checked for "postgres", because only other/,
+    );
+});
+
+test("compare --pacelc has its own faults, so it names a module's check", async (t) => {
+  const { type } = createProject(t, {
+    "a.mjs": formatModule(`{ system: q.dynamodb(), ${failing} }`),
+  });
+  t.regex(
+    (await type(`compare ./a.mjs ${compared} dynamodb --pacelc`)).out,
+    /"mine" was not checked/,
+  );
+});

@@ -3,8 +3,8 @@ import { decideExpectation, getChange } from "./expectation-rule.ts";
 import { addUnchecked, isOwn, toUnchecked } from "./own-expectations.ts";
 
 /** A later entry takes precedence if a case is changed in several ways. */
-const changeTexts = {
-  setup: "the setup differs from the demonstration's default",
+export const changeTexts = {
+  setup: "the setup was changed",
   workload: "the workload was changed",
   faults: "the faults were changed",
   baseline: "the faults were removed",

@@ -47,13 +47,14 @@ export const listOmitted = (
   cases
     .filter((each) => !kept.includes(each))
     .flatMap((each) => {
-      const name = each.column?.name ?? each.name ?? each.system.name;
-      return [
-        ...(each.unchecked ?? []),
-        ...listMissing(each, kept, `the case "${name}" did not run`),
-      ];
-    })
-    .map((each) => ({ ...each, isOmitted: true }));
+      const scope = `"${each.column?.name ?? each.name ?? each.system.name}"`;
+      const missing = listMissing(each, kept, "only other cases ran");
+      return [...(each.unchecked ?? []), ...missing].map((it) => ({
+        scope,
+        ...it,
+        isOmitted: true,
+      }));
+    });
 
 export const addUnchecked = (own: Case, added: readonly UncheckedExpectation[]): Case =>
   added.length === 0 ? own : { ...own, unchecked: [...(own.unchecked ?? []), ...added] };

@@ -193,7 +193,9 @@ export function validateAnswer({ answer, cases }: Pick<Scenario, "answer" | "cas
       throw new RangeError(`invalid answer.${key}: expected a list of about(…) parts`);
     for (const name of (parts as readonly AnswerPart[]).flatMap((part) => part.cases)) {
       if (!valid.includes(name))
-        throw new RangeError(`unknown case "${name}" in answer: ${suggestNearest(name, valid)}`);
+        throw new RangeError(
+          `unknown case "${name}" in answer: ${suggestNearest(name, valid)} (answer: undefined removes an inherited answer)`,
+        );
     }
   }
 }

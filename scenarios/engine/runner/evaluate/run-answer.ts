@@ -35,6 +35,7 @@ import { groupBy } from "../../../../sim/parts/collections/group-by.ts";
 import { findAlias } from "../../../../sim/parts/settings/resolve-aliases.ts";
 import { hasName } from "../../../../sim/parts/settings/setting.ts";
 import { countOf, shareText } from "../../../../sim/parts/text/number-text.ts";
+import { isOwn } from "../../overrides/own-expectations.ts";
 import type { Scenario } from "../../scenario.ts";
 import {
   buildAnswer,
@@ -159,7 +160,7 @@ function describeDroppedExpectations(scenario: Scenario): string {
   const { isDemonstration, generate, cases, skippedControlRuns = 0 } = scenario;
   const names = cases
     .flatMap(({ modified }) => modified?.dropped ?? [])
-    .flatMap(({ name, cause, isOwn }) => (cause === "modified-scenario" && !isOwn ? [name] : []));
+    .flatMap((each) => (each.cause === "modified-scenario" && !each.isOwn ? [each.name] : []));
   const skipped = [
     ...(names.length > 0 ? [countOf(names.length, "expectation")] : []),
     ...(skippedControlRuns > 0 ? [countOf(skippedControlRuns, "control run")] : []),
@@ -176,10 +177,7 @@ function describeChecks(scenario: Scenario, run: RunCases): string {
     cases[index]!.properties.filter(
       ({ name }) =>
         name !== "serves-requests" &&
-        expect.some(
-          ({ property, isRequired, key }) =>
-            property.name === name && (column || (isRequired && key)),
-        ),
+        expect.some((each) => each.property.name === name && (column || (each.key && isOwn(each)))),
     ),
   );
   const labels = new Set(

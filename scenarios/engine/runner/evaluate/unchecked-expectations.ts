@@ -2,8 +2,9 @@ import { getSystemChecks } from "../../../../properties/contracts/system-checks.
 import type { PropertyResult } from "../../../../properties/results/run-result.ts";
 import type { SkippedCheck, UncheckedExpectation } from "../../../../properties/results/verdict.ts";
 import { getChange } from "../../overrides/expectation-rule.ts";
+import { changeTexts } from "../../overrides/modified-case.ts";
 import { isOwn, toUnchecked } from "../../overrides/own-expectations.ts";
-import type { Case } from "../../scenario.ts";
+import type { Case, Expectation } from "../../scenario.ts";
 
 /** Lists the user's expectations, guarantees and invariants that the verdict of a case does not cover. */
 export function listUncheckedExpectations(
@@ -12,18 +13,26 @@ export function listUncheckedExpectations(
   skipped: readonly SkippedCheck[],
 ): readonly UncheckedExpectation[] {
   const { expect, system, modified, unchecked = [] } = scenarioCase;
-  const isBaseline = getChange(scenarioCase) === "baseline";
+  const change = getChange(scenarioCase);
   const findRow = (name: string) => rows.find((row) => row.name === name);
   const findSkip = (name: string) =>
     skipped.findLast((each) => each.name === name && each.cause !== "control-run");
+  const explainSkip = (name: string, origin: Expectation["origin"]) => {
+    const skip = findSkip(name);
+    // An invariant that the system excuses has a result, which does not count.
+    const isExempt = skip ? skip.cause === "not-guaranteed" : findRow(name)?.notGuaranteed;
+    if (!isExempt || change === "none" || change === "system") return skip?.reason;
+    const remedy = origin ? "remove the key demonstration" : "set isRequired";
+    const hint = change === "baseline" ? "" : ` (to check it anyway, ${remedy})`;
+    return `${changeTexts[change]} and the system gives no such guarantee${hint}`;
+  };
   const candidates = [
     ...expect
       .filter((each) => isOwn(each) && each.expected === "holds")
       .map(({ property, origin }) => ({
         property,
-        // An invariant that the system excuses has a result, which does not count.
-        reason: findSkip(property.name)?.reason ?? findRow(property.name)?.notGuaranteed,
-        mustRun: origin === undefined && !isBaseline,
+        reason: explainSkip(property.name, origin),
+        mustRun: origin === undefined && change !== "baseline",
       })),
     // One scenario need not exercise every guarantee of its protocol, but `fuzz` claims to.
     ...(getSystemChecks(system).userChecks ?? [])

@@ -188,7 +188,7 @@ function* checkHealthyStart(run: CaseRun) {
     attempt.error === "time-out" &&
     isWrite(attempt) &&
     (listConcurrentAttempts(attempt).filter(isWrite).length + 2) * toMilliseconds(roundTrip) >
-      toMilliseconds(client?.timeout);
+      (attempt.completed - attempt.invoked) / 1000;
   const isContended = (attempt: Attempt) => losesPaxosRound(attempt) || waitsForRowLocks(attempt);
   const failed = selectWorkload(run.attempts).find(
     (attempt) =>

@@ -59,7 +59,10 @@ test("a listed value keeps the answer and skips bounds and control runs, by any 
   t.like(named, { code: 0, sentence: "It ran at busy, with W=3 and 1 s." });
   t.deepEqual(named.labels, ["busy with W=3 and a lease of 1 s"]);
   t.like(named.controls![1], { value: "3", default: "2" });
-  t.regex(named.checkSummary!, /skipped 1 expectation and 1 control run of the default setup\./);
+  t.regex(
+    named.checkSummary!,
+    /skipped 1 control run of the default setup\..* at most 35" was not checked/,
+  );
   const paths = "workload.rate=80/s --set cases.0.settings.writeQuorum=3 --set leaderLease=1000ms";
   const { sentence, fingerprint } = named;
   t.like(await run(`own.yaml --set ${paths}`), { sentence, fingerprint });
@@ -68,14 +71,14 @@ test("a listed value keeps the answer and skips bounds and control runs, by any 
 
 test("any other change gives a generated summary, and labels still follow it", async (t) => {
   const { run } = setUp(t);
-  for (const [flags, label] of [
-    ["--set lease=3s", "20/s with W=2 and a lease of 3 s"],
-    ["--set writeQuorum=3", "20/s with W=3 and a lease of 2 s"],
+  for (const [flags, ...expected] of [
+    ["--set lease=3s", "20/s with W=2 and a lease of 3 s", undefined],
+    ["--set writeQuorum=3", "20/s with W=3 and a lease of 2 s", undefined],
     ["--rate 80", "busy with W=2 and a lease of 2 s"],
     ["--rate 70/s", "70/s with W=2 and a lease of 2 s"],
   ]) {
     const { code, sentence, subject, labels } = await run(`own.yaml ${flags}`);
-    t.deepEqual([code, subject, labels], [0, undefined, [label]], flags);
+    t.deepEqual([code, subject, labels], [0, undefined, expected], flags);
     t.notRegex(sentence, /It ran/);
   }
 });

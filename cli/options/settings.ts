@@ -107,7 +107,8 @@ function describeUnknownName(
   );
   const general = [...options, ...topologyPaths, ...(respelled ? [respelled] : [])];
   const paths = [...own, ...general.map(resolve)];
-  if (isPath(name) && findNearestName(name, paths) === undefined)
+  // A spread of a file's scenario knows its paths, but cannot be edited.
+  if (isPath(name) && (own.includes(name) || findNearestName(name, paths) === undefined))
     return `the path ${name} works only in a YAML or JSON scenario, and this one is written in code`;
   const controls = file?.controls?.map((each) => each.name) ?? [];
   const hint = suggestSetting(name, systems, settings, [...controls, ...paths]);

@@ -86,6 +86,27 @@ export const hasChecksInCode = ({ expect }: Case): boolean =>
     (each) => isOwn(each) && !each.key && decideExpectation(each, "workload") !== "skipped",
   );
 
+/**
+ * Lists the requirements for the base case on another database. If a demonstration has a case for
+ * that database under the same faults, the requirements of that case apply too.
+ */
+export function listMovedRequirements(
+  scenario: Scenario,
+  { name }: Case["system"],
+): Case["expect"] {
+  const base = findBaseCase(scenario);
+  const describeFaults = ({ faults = scenario.faults }: Case) => JSON.stringify(faults);
+  const peer = scenario.cases.find(
+    (each) =>
+      each.system.name === name && isSound(each) && describeFaults(each) === describeFaults(base),
+  );
+  const hasPeer = peer && scenario.isDemonstration && name !== base.system.name;
+  const required = [...base.expect, ...(hasPeer ? peer.expect : [])].filter(
+    (each) => decideExpectation(each, "system") === "required",
+  );
+  return [...new Map(required.map((each) => [each.property.name, each])).values()];
+}
+
 /** False if a case in code has a workload or faults that its column does not run. */
 export function runsOwnLoad(scenario: Scenario, own: Case): boolean {
   const describeLoad = (each: Case): string => {

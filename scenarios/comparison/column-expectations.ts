@@ -6,7 +6,7 @@ import { decideExpectation } from "../engine/overrides/expectation-rule.ts";
 import { listMissing, listOmitted } from "../engine/overrides/own-expectations.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
 import type { FileColumn } from "../scenario-file/system-case.ts";
-import { findBaseCase, runsOwnLoad } from "./base-case.ts";
+import { findBaseCase, listMovedRequirements, runsOwnLoad } from "./base-case.ts";
 import type { Column } from "./column.ts";
 import { type Contender, hasOwnLevel } from "./contenders.ts";
 
@@ -20,11 +20,13 @@ export function listColumnExpectations(
   const { name } = contender;
   if (scenario.omitted?.some((each) => each.name === name)) return [];
   const { forOthers: file } = (scenario.cases[0]!.column ?? {}) as Partial<FileColumn>;
-  if (file && !ownCase) return file.bindExpectations({ system, ...setup }, name);
-  const isOwnColumn =
-    hasOwnFaults && ownCase && hasOwnLevel(contender) && runsOwnLoad(scenario, ownCase);
+  if (!ownCase)
+    return (
+      file?.bindExpectations({ system, ...setup }, name) ?? listMovedRequirements(scenario, system)
+    );
+  const isOwnColumn = hasOwnFaults && hasOwnLevel(contender) && runsOwnLoad(scenario, ownCase);
   // Every column checks the guarantees of its system anyway.
-  return (ownCase ?? findBaseCase(scenario)).expect.filter((each) =>
+  return ownCase.expect.filter((each) =>
     ["required", "applies"].includes(decideExpectation(each, isOwnColumn ? "workload" : "system")),
   );
 }

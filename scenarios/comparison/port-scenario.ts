@@ -5,7 +5,6 @@
  */
 
 import { editScenario } from "../engine/overrides/edit-scenario.ts";
-import { decideExpectation } from "../engine/overrides/expectation-rule.ts";
 import { toDropped } from "../engine/overrides/modified-case.ts";
 import { addUnchecked, listMissing, listOmitted } from "../engine/overrides/own-expectations.ts";
 import { type Case, type Scenario, selectCase } from "../engine/scenario.ts";
@@ -16,6 +15,7 @@ import {
   findSharedQuestion,
   hasOwnCases,
   hasOwnSetup,
+  listMovedRequirements,
   withoutColumnLevels,
 } from "./base-case.ts";
 import { type Column, setUpColumn, translateColumnFaults } from "./column.ts";
@@ -61,7 +61,7 @@ export async function portScenario(scenario: Scenario, spec: string): Promise<Sc
   const { forOthers: fileDefaults } = (scenario.cases[0]!.column ?? {}) as Partial<FileColumn>;
   const required =
     fileDefaults === undefined || isUsersCase
-      ? base.expect.filter((each) => decideExpectation(each, "system") === "required")
+      ? listMovedRequirements(source, column.system)
       : fileDefaults.bindExpectations({ system: column.system, ...column.setup }, name);
   // The file lists this system under another heading, and no other level was requested.
   if (ownCase?.column && level === undefined) return selectFileCase(scenario, ownCase, name);

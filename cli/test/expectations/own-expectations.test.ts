@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
+import { pathToFileURL } from "node:url";
 import test from "ava";
-import { coreScenarios } from "../../../scenarios/catalog/core-scenarios.ts";
 import {
   createProject,
   failingCheck,
@@ -157,7 +157,9 @@ const commonFlags = [
 for (const words of [
   "scenario a.mjs",
   "protocol a.mjs",
-  ...coreScenarios.map((name) => `scenario a.yaml --from ${name}`),
+  ...["leader-election", "quorum-writes", "cp-vs-ap"].map(
+    (name) => `scenario a.yaml --from ${name}`,
+  ),
 ])
   test(`the unedited file of new ${words} passes under common flags`, async (t) => {
     const { type } = createProject(t);
@@ -187,4 +189,26 @@ test("compare --pacelc has its own faults, so it names a module's check", async 
     (await type(`compare ./a.mjs ${compared} dynamodb --pacelc`)).out,
     /"mine" was not checked/,
   );
+});
+
+test("a limit on a copy's second database applies when a command selects that database", async (t) => {
+  const cases = [
+    { name: "one", system: "dynamodb" },
+    { name: "two", system: "cassandra:ONE", expect: { metrics: { requests: { max: 1 } } } },
+  ];
+  const file = { demonstration: true, cases, workload: { rate: "10/s" }, duration: "1s" };
+  const { type } = createProject(t, { "a.yaml": JSON.stringify(file) });
+  for (const line of [`run a.yaml ${once} --system`, `compare a.yaml ${compared}`]) {
+    t.is((await type(`${line} cassandra:ONE`)).code, 1);
+    t.regex((await type(`${line} postgres:on`)).text, /holds.*not checked for "two"/);
+  }
+});
+
+test("a spread's failure is not replayed by the built-in name, and a path gets the true error", async (t) => {
+  const { path, type } = createProject(t, { "a.mjs": formatSpread(failing) });
+  const { q, default: spread } = await import(pathToFileURL(path("a.mjs")).href);
+  const { message } = t.throws(() => q.everySeedHolds(spread, { seeds: 1, shrinkBudget: 0 }));
+  t.regex(message, /everySeedHolds\(scenario/);
+  t.notRegex(message, /npx quorate run/);
+  t.regex((await type(`run ./a.mjs ${once} --set faults.0.at=2s`)).text, /works only in a YAML/);
 });

@@ -1,5 +1,6 @@
 import type { SimulationResult } from "../../../properties/results/run-result.ts";
 import { type OptionKeys, validateOptions } from "../../../sim/parts/settings/options.ts";
+import { isOwn } from "../overrides/own-expectations.ts";
 import { applySetupRule } from "../overrides/setup-rule.ts";
 import { resolveScenario, type Scenario } from "../scenario.ts";
 import { CheckFailure, findFailedCheck } from "./check-failure.ts";
@@ -103,5 +104,7 @@ function formatReplayLines(
   const command = `npx quorate run ${scenario.name} --seed ${seed}${flags} (built-in scenarios only)`;
   const call = `everySeedHolds(scenario, { ${optionTexts.join(", ")} })`;
   const file = formatAsFile(scenario, seed, flags) ?? "";
-  return file || scenario.file?.content ? [call + file] : [call, command];
+  // The name of a spread would run the built-in scenario, without the user's expectations.
+  const isSpread = scenario.topic && scenario.cases.some(({ expect }) => expect.some(isOwn));
+  return file || isSpread || scenario.file?.content ? [call + file] : [call, command];
 }

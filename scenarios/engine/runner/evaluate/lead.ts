@@ -157,7 +157,7 @@ export function validateLead({ lead, cases }: Pick<Scenario, "lead" | "cases">):
   const requireName = (noun: string, name: unknown, valid: readonly string[]): void => {
     if (valid.includes(name as string)) return;
     throw new RangeError(
-      `unknown ${noun} "${name}" in lead: ${suggestNearest(String(name), valid)}`,
+      `unknown ${noun} "${name}" in lead: ${suggestNearest(String(name), valid)}${noun === "case" ? spreadHint : ""}`,
     );
   };
   for (const key of Object.keys(lead))
@@ -170,6 +170,8 @@ export function validateLead({ lead, cases }: Pick<Scenario, "lead" | "cases">):
     throw new RangeError("invalid lead.cases: expected a list of one or two case names");
   for (const name of lead.cases) requireName("case", name, listCaseNames(cases));
 }
+
+const spreadHint = " (a spread with other cases needs lead: undefined and answer: undefined)";
 
 const listCaseNames = (cases: Scenario["cases"]): readonly string[] =>
   cases.flatMap(({ name, system }) =>
@@ -194,7 +196,7 @@ export function validateAnswer({ answer, cases }: Pick<Scenario, "answer" | "cas
     for (const name of (parts as readonly AnswerPart[]).flatMap((part) => part.cases)) {
       if (!valid.includes(name))
         throw new RangeError(
-          `unknown case "${name}" in answer: ${suggestNearest(name, valid)} (answer: undefined removes an inherited answer)`,
+          `unknown case "${name}" in answer: ${suggestNearest(name, valid)}${spreadHint}`,
         );
     }
   }

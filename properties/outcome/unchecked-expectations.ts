@@ -139,4 +139,4 @@ const rankExample = ({ needsEvidence, reason }: UncheckedExpectation): string =>
   `${needsEvidence ? 0 : 1}${reason}`;
 
 const listSorted = <Value>(map: ReadonlyMap<string, Value>): Value[] =>
-  [...map.keys()].sort().map((key) => map.get(key)!);
+  [...map].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, value]) => value);

@@ -52,13 +52,16 @@ test("what the file gives all cases stays on the scenario, where a program can r
   ]);
 });
 
-/** Everything but names and presentation. Functions count by their position. */
+/** Everything but names, origins and presentation. Functions count by their position. */
 function describeCompiled({ cases, compared, ...scenario }: Scenario) {
   const { name, topic, claims, figures, lead, answer, source, seeds, file, ...shared } = scenario;
   const describeCase = ({ name, system, expect, ...setup }: Case) => ({
     ...setup,
     system: [system.name, system.settings],
-    expect: expect.map(({ property, ...each }) => ({ ...each, statement: property.statement })),
+    expect: expect.map(({ property, origin, ...each }) => ({
+      ...each,
+      statement: property.statement,
+    })),
   });
   const all = [...cases, ...(compared ? [compared] : [])].map(describeCase);
   return JSON.parse(JSON.stringify({ ...shared, all, hash: file!.hash, seeds: file!.hasSeeds }));

@@ -57,8 +57,7 @@ test("changed fingerprints require a version above the last release", (t) => {
 test("the changelog starts with this version and agrees on the last release", (t) => {
   const headings = read("../../../CHANGELOG.md").match(/(?<=^## ).*/gm)!;
   const released: Baseline = JSON.parse(read(releasePath));
-  const expected =
-    version === released.version ? [version] : [`${version} (unreleased)`, released.version];
+  const expected = version === released.version ? [version] : [version, released.version];
   t.deepEqual(headings.slice(0, expected.length), expected);
 });
 

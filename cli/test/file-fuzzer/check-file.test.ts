@@ -89,6 +89,24 @@ test("Cassandra may lose only a write that follows another within the clock skew
   t.is(check(15e3, { clockError: "0ms" }), 1);
 });
 
+test("only enough earlier writers of the same row excuse a relational write's timeout", (t) => {
+  const check = (writers: number, other = {}) => {
+    const put = { kind: "put", key: "a", phase: "load", invoked: 0, completed: 1e6 };
+    const attempts = Array.from({ length: writers + 1 }, (_, request) => ({
+      ...{ ...put, request, firstLine: request, lastLine: 100 + request },
+      ...(request < writers ? { outcome: "ok", ...other } : { outcome: "info", error: "time-out" }),
+    }));
+    const file = { workload: {}, topology: { roundTrip: "70ms" } };
+    const run: FileData = { system: "relational", file, faults: [], attempts, facts: {} };
+    return [...historyOracles["healthy-start"]!(run as CaseRun)].length;
+  };
+  // 13 writers and the attempt's own two round trips take 1.05 s.
+  t.is(check(13), 0);
+  t.is(check(12), 1);
+  t.is(check(13, { key: "b" }), 1);
+  t.is(check(13, { kind: "get" }), 1);
+});
+
 test("a failing file shrinks to the keys that cause the failure", async (t) => {
   const crash = { at: "2s", crash: "leader" };
   const file = {

@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import test from "ava";
+import { coreScenarios } from "../../../scenarios/catalog/core-scenarios.ts";
 import {
   createProject,
   failingCheck,
@@ -157,9 +158,7 @@ const commonFlags = [
 for (const words of [
   "scenario a.mjs",
   "protocol a.mjs",
-  ...["leader-election", "quorum-writes", "cp-vs-ap"].map(
-    (name) => `scenario a.yaml --from ${name}`,
-  ),
+  ...coreScenarios.map((name) => `scenario a.yaml --from ${name}`),
 ])
   test(`the unedited file of new ${words} passes under common flags`, async (t) => {
     const { type } = createProject(t);

@@ -145,6 +145,8 @@ export function splitBusyPartitions(
     const partition = busiestFirst[rank]!;
     const consumed = Math.min(partitionLimit, rate * (isRead ? partition.read : partition.write));
     if (consumed <= threshold || !config.splitting) return;
+    // Every partition would count as busy, and the splits would never end.
+    if (Number.isNaN(consumed)) throw new Error(`the plan's ${direction} rate is not a number`);
     if (partition.busyUntil < now) {
       const secondsUntilDetected = (config.consumptionWindow * threshold) / consumed;
       const delay =

@@ -95,7 +95,7 @@ export function buildGeneratedTraffic(input: PlanInput, itemCounts?: RequestCoun
     indexShares: indexes.map(({ changeCoverage }) => changeCoverage),
     keys: [tableKeys.popular, ...gsiKeys.map(({ popular }) => popular)],
     strongShare: Math.max(getStrongShare(workload), strongReads / (counts.read || 1)),
-    gsiReadShare: isGsiQueried ? (counts.query + counts.scan) / counts.read : 0,
+    gsiReadShare: isGsiQueried ? (counts.query + counts.scan) / (counts.read || 1) : 0,
     listCaveats: (outcome) =>
       listWorkloadCaveats(input, outcome, {
         model,

@@ -27,6 +27,7 @@ import {
   listSystemsWithCheck,
 } from "../scenarios/scenario-file/expect/unavailable-checks.ts";
 import { listedSystems } from "../scenarios/systems/registry/databases.ts";
+import { fillPageTemplate } from "../scripts/page-template.test-helper.ts";
 import { ms, seconds } from "../sim/kernel/time.ts";
 
 const withExamples = <Arguments extends unknown[]>(
@@ -126,50 +127,6 @@ const subjects = {
   sometimes: "coverage marks",
 };
 
-const introduction = `# Checks
-
-This page is generated from the source and lists every built-in check. A check that takes parameters appears with example
-values. [Guarantees](../guarantees.md) explains when a check runs, and \`npx quorate run leader-crash --verbose\` shows the checks of
-one run. A scenario can also require that a [coverage mark](../results.md) is \`reached\`.
-
-The column "In a file" lists the databases on which a [scenario file](../scenario-files.md) can name the check under \`holds\` or \`violated\`.
-"yes" means all of them.
-
-A write that timed out has an unknown outcome. Checks such as \`linearizable\` let it take effect at any time after its request, or never.
-`;
-
-const progress = `
-## Progress during faults
-
-\`progress-during-faults\` examines each period in which the faults stay unchanged for the system's
-[recovery time plus two failover times](../guarantees.md#declaring-guarantees). The period starts once the TCP backoff and slow flushes of earlier faults have ended.
-
-A *core* is a maximal set of healthy machines in which every pair exchanges messages in both directions. In a one-way or partial partition,
-cores overlap, and each is checked. A client needs a route within the core, which may begin at another zone's load balancer.
-Each system [declares](guarantees.md) which writes, GSIs and streams a core must serve. The check fails in two cases:
-
-- After the recovery time, a client in the core sends single-item writes to one partition for at least a failover time, and all fail.
-  If some succeed, consecutive failures must span another recovery time. This also reveals a missing leader. Throttling and conflicts are not failures.
-- A GSI or stream lacks a committed write and does not advance during the period's last recovery time.
-
-It holds if a write was served, no client's last write to a partition failed, and every GSI and stream ended at most one recovery time behind.
-Otherwise, or without such a period, it is left out, or is \`unknown\` if the scenario expects it.
-
-There is no core during partial packet loss or network delays, or next to a degraded machine, because these can pass every failure detector.
-The check ignores clients that can switch Regions, and clients
-that timed out before the first fault.
-`;
-
-const earlierNames = `
-## Earlier names
-
-Up to release 0.3.0, these checks had other names. The earlier name is still the check's \`name\` in the library, in results and in JSON.
-Scenarios and \`shrink --property\` accept both.
-
-| Earlier name | Name |
-| --- | --- |
-`;
-
 function describeFileUsage(name: string): string {
   const systems = listSystemsWithCheck(name);
   if (systems.length === listedSystems.length) return "yes";
@@ -189,5 +146,5 @@ export function renderChecksPage(checks: ReadonlyMap<string, readonly Property[]
     return `\n## ${heading}\n\n| Name | Label | Examines | Requirement | In a file |\n| --- | --- | --- | --- | --- |\n${rows.sort().join("")}`;
   });
   const aliases = checkAliases.map(([id, name]) => `| \`${id}\` | \`${name}\` |\n`);
-  return introduction + tables.join("") + progress + earlierNames + aliases.join("");
+  return fillPageTemplate("checks", { tables: tables.join(""), aliases: aliases.join("") });
 }

@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import test from "ava";
 import { renderArticle } from "../reports/site/markdown.ts";
 import { databaseNames } from "../scenarios/systems/registry/databases.ts";
+import { fillPageTemplate } from "../scripts/page-template.test-helper.ts";
 
 const docs = new URL("../docs/", import.meta.url);
 const pages = ["", "generated/"]
@@ -56,56 +57,6 @@ test("the guide has at most 8,000 words, and the README at most 120 lines", (t) 
   t.true(lines <= 120, `the README has ${lines} lines`);
 });
 
-const limitsIntroduction = `# Limits of each system
-
-This page lists what the model of each system leaves out, and what it assumes where its sources are silent.
-[Model](../model.md) describes what is simulated. The text is generated from the README in each folder of
-\`sim/systems\`, and short file names refer to that folder.
-
-The capacity of [machines](../model.md#machines) is assumed. Heartbeats, lock renewals and log replay need no CPU, so failovers caused by overload are not modeled.
-A write queued on a slow disk stays slow after the fault.
-
-For DynamoDB, "the paper" and a section number alone refer to Elhemali et al., "Amazon DynamoDB" (USENIX ATC '22). Under Transactions,
-"the paper" is Idziorek et al., "Distributed Transactions at Scale in Amazon DynamoDB" (ATC '23). Dynamo's paper is DeCandia et al. (SOSP 2007).
-`;
-
-const tableFileLimits = `
-## Ignored input
-
-A table file can have input that Quorate does not evaluate.
-
-| Input | Makes the answer unknown if | Supply |
-| --- | --- | --- |
-| Scheduled scaling, a step or custom policy | Its lowest capacity, which is simulated, throttles, and its highest meets the target | \`--wcu\`, \`--rcu\`, \`--index-wcu\`, \`--index-rcu\` |
-| Suspended or disabled scale-in | A capacity throttles after it has decreased | The same |
-| A nested stack, custom resource, macro, plugin or remote module that concerns scaling; a legacy global table | The table is provisioned | The same |
-| A replica's own read capacity | Clients read in every Region | \`--rcu\`, \`--max-rcu\` |
-| A Lambda event source's settings | The consumer would fall behind | \`--function\` |
-| \`.env\` or \`.env.STAGE\`, which Serverless 4 loads | A deciding value uses \`env:\` | \`--parameter\` |
-| An unknown field | Its name suggests capacity, indexes or replicas | Correct or remove it |
-
-A cost target is also unknown if only the bill depends on the input. Alarms, IAM, backups, tags, Kinesis streams and Contributor Insights
-change no answer.
-
-## Size of table files
-
-Reading a [table file](../capacity.md#table-files) stops with exit code 254 at these limits. They count work and not time, so they are the same on
-every machine.
-
-| Limit | Maximum |
-| --- | --- |
-| A file | 50,000,000 characters |
-| YAML, also with its aliases expanded, or the HCL of a directory and its local modules | 2,000,000 characters |
-| YAML anchors and aliases | 5,000 |
-| Nested lists and objects in JSON or YAML | 200 levels |
-| Nested expressions, conditions and references | 400 levels |
-| Nested Terraform modules | 20 levels |
-| One value or resource | 1,000,000 characters and elements |
-| One list in a resource, except in Terraform source | 1,000 elements |
-| DynamoDB and auto scaling resources | 2,000 |
-| Evaluation steps | 1,000,000 |
-`;
-
 /** Returns a system's README without its map of source files, and with the omissions first. */
 function extractLimits(system: string): string {
   const text = readFileSync(new URL(`../sim/systems/${system}/README.md`, docs), "utf8");
@@ -133,7 +84,7 @@ test("docs/generated/limits.md matches the systems' READMEs; UPDATE_GOLDEN=1 rew
     existsSync(new URL(`${name}/README.md`, folder)),
   );
   t.deepEqual([...systems].sort(), documented.sort());
-  const page = limitsIntroduction + systems.map(extractLimits).join("") + tableFileLimits;
+  const page = fillPageTemplate("limits", { systems: systems.map(extractLimits).join("") });
   const file = new URL("generated/limits.md", docs);
   if (process.env.UPDATE_GOLDEN === "1") writeFileSync(file, page);
   t.is(readFileSync(file, "utf8"), page);

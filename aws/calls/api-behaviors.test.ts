@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import type { DynamoDB } from "@aws-sdk/client-dynamodb";
 import test from "ava";
+import { fillPageTemplate } from "../../scripts/page-template.test-helper.ts";
 import { startTime } from "../clock/date.ts";
 import { planProgramFaults } from "../live/draw-program-faults.ts";
 import { type ApiBehavior, apiBehaviors, findSource, producesBehavior } from "./api-behaviors.ts";
@@ -187,11 +188,7 @@ test("the manual lists every behavior", (t) => {
     "| Operations | Behavior | Mode | Fault | Source |\n| --- | --- | --- | --- | --- |",
     `${behaviors.map(formatRow).join("\n")}\n`,
   ]);
-  const expected = `# API behaviors
-
-AWS's documentation allows these behaviors, and [application tests](../testing-applications.md#faults) inject them.
-
-${tables.join("\n")}`;
+  const expected = fillPageTemplate("api-behaviors", { tables: tables.join("\n") });
   if (process.env.UPDATE_GOLDEN) writeFileSync(file, expected);
   t.is(readFileSync(file, "utf8"), expected);
 });

@@ -1,5 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import test from "ava";
+import { fillPageTemplate } from "../../scripts/page-template.test-helper.ts";
 import { faultKindNames } from "./kinds.ts";
 import { readSchedule } from "./read-schedule.ts";
 import { formatFaultReference } from "./reference.ts";
@@ -13,11 +14,7 @@ const blockOf = (language: string, text: string): string =>
 
 test("docs/generated/faults.md matches the code", (t) => {
   const page = new URL("generated/faults.md", file);
-  const expected = `# Kinds of fault
-
-In a [schedule](../faults.md#fault-schedules), \`machine\` (the [target](../faults.md#targets)), \`from\` and \`until\` are required for the kinds that list them.
-
-${formatFaultReference()}`;
+  const expected = fillPageTemplate("faults", { tables: formatFaultReference() });
   if (process.env.UPDATE_GOLDEN === "1") writeFileSync(page, expected);
   t.is(readFileSync(page, "utf8"), expected);
 });

@@ -2,14 +2,11 @@ import { readFileSync, writeFileSync } from "node:fs";
 import test from "ava";
 import { getSystemChecks } from "../../../properties/contracts/system-checks.ts";
 import { getCheckName } from "../../../properties/results/check-aliases.ts";
+import { fillPageTemplate } from "../../../scripts/page-template.test-helper.ts";
 import { createStreams } from "../../../sim/kernel/random/random.ts";
 import { fuzzGenerators } from "../../systems/registry/loaded-databases.ts";
 
 const page = new URL("../../../docs/generated/guarantees.md", import.meta.url);
-const introduction = `# What each database guarantees
-
-A run [checks](../guarantees.md) the guarantees that cover its consistency levels and faults.
-`;
 
 const declared = () =>
   [...fuzzGenerators].map(([name, draw]) => ({
@@ -36,7 +33,7 @@ test("the manual lists the declared guarantees; UPDATE_GOLDEN=1 rewrites it", (t
     );
     return `\n## ${name}\n\n| guarantee | check | levels and faults |\n| --- | --- | --- |\n${rows.join("")}`;
   });
-  const expected = introduction + tables.join("");
+  const expected = fillPageTemplate("guarantees", { tables: tables.join("") });
   if (process.env.UPDATE_GOLDEN === "1") writeFileSync(page, expected);
   t.is(readFileSync(page, "utf8"), expected);
 });

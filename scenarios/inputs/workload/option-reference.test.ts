@@ -1,5 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import test from "ava";
+import { fillPageTemplate } from "../../../scripts/page-template.test-helper.ts";
 import { describeOption, type OptionRecord } from "./option-record.ts";
 import { tableOptions } from "./table-options.ts";
 import { toFlagName } from "./workload-flag-parser.ts";
@@ -17,18 +18,10 @@ const formatReference = (options: Readonly<Record<string, OptionRecord>>) =>
 
 test("docs/generated/options.md lists every table and workload option", (t) => {
   const file = new URL("../../../docs/generated/options.md", import.meta.url);
-  const text = `# Table and workload options
-
-Each option is a flag of the [capacity commands](../capacity.md) and a key of a [scenario file](../scenario-files.md).
-
-## Table options
-
-${formatReference(tableOptions)}
-
-## Workload options
-
-${formatReference(workloadOptions)}
-`;
+  const text = fillPageTemplate("options", {
+    tableOptions: formatReference(tableOptions),
+    workloadOptions: formatReference(workloadOptions),
+  });
   if (process.env.UPDATE_GOLDEN === "1") writeFileSync(file, text);
   t.is(readFileSync(file, "utf8"), text, "run `npm run golden`");
 });

@@ -10,6 +10,7 @@ import {
   metricRecords,
 } from "../../../properties/results/metric-records/metric-records.ts";
 import type { TableFeature } from "../../../properties/results/metric-records/metric-scope.ts";
+import { fillPageTemplate } from "../../../scripts/page-template.test-helper.ts";
 
 const file = new URL("../../../docs/generated/metrics.md", import.meta.url);
 
@@ -52,21 +53,11 @@ function formatSection(heading: string): string {
   return `## ${heading}\n\n${head}\n${rows.join("\n")}\n\n`;
 }
 
-const earlierNames = `## Earlier names
-
-Up to release 0.3.0, these metrics had other names, which every command, scenario file and function still accepts. The earlier name
-is still the key in the JSON of \`run\` and \`compare\` and in a case's \`measures\`. A case's \`metrics\` and studies use the present name.
-
-| Earlier name | Name |
-| --- | --- |
-${metricAliases.map(([alias, name]) => `| \`${alias}\` | \`${name}\` |\n`).join("")}`;
-
 test("docs/generated/metrics.md lists every metric", (t) => {
-  const expected = `# List of metrics
-
-[Metrics](../metrics.md) defines outages, lost writes and bounds, and [explains these tables](../metrics.md#all-metrics).
-
-${Object.keys(metricGroups).map(formatSection).join("")}${earlierNames}`;
+  const expected = fillPageTemplate("metrics", {
+    tables: Object.keys(metricGroups).map(formatSection).join(""),
+    aliases: metricAliases.map(([alias, name]) => `| \`${alias}\` | \`${name}\` |\n`).join(""),
+  });
   if (process.env.UPDATE_GOLDEN === "1") writeFileSync(file, expected);
   t.is(readFileSync(file, "utf8"), expected, "run `npm run golden`");
 });

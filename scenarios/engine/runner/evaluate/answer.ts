@@ -34,12 +34,13 @@ import {
 /** The parts of an answer. Each is dropped if its case did not run or lacks one of its figures. */
 export interface Answer {
   /**
-   * Clauses in lower case that open the `outcome:` line. They only report figures, so they also
-   * appear with changed settings. Without them, the line states what went wrong in the main case.
+   * Clauses in lower case that open the `outcome:` line. They also appear if a check failed, so
+   * they must only report metrics. Without them, the line states what went wrong in the main case.
+   * "The answer" in docs/scenario-files.md says which changes to a scenario remove its answer.
    */
   readonly outcome?: readonly AnswerPart[];
   /**
-   * Sentences that answer the question. They appear only under the scenario's own settings. If the
+   * Sentences that answer the question. They appear only if the verdict is `holds`. If the
    * list is empty, the outcome is the answer.
    */
   readonly result: readonly AnswerPart[];

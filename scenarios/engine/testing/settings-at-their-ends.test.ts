@@ -87,6 +87,9 @@ test("the wait for Regions without a stable leader does not postpone its own dea
     changes: { failureDetectionTimeout: "1us" },
     maxEvents: 2 * maxEvents,
   }).cases;
-  t.is(result!.properties.find(({ name }) => name === "regions-converge")!.verdict, "broken");
-  t.true(result!.virtualTime < seconds(120));
+  const { verdict, reason } = result!.properties.find(({ name }) => name === "regions-converge")!;
+  t.is(verdict, "broken");
+  // The run continues after the deadline to confirm the failure.
+  const [, wait] = /it still failed ([\d.]+)\ss after it was due/.exec(reason) ?? [];
+  t.true(result!.virtualTime - Number(wait) * seconds(1) < seconds(120), reason);
 });

@@ -273,8 +273,12 @@ export const describeRepeats = ({ appliedTwice = 0 }: WriteFacts): string | unde
   appliedTwice > 0 ? `at least ${countOf(appliedTwice, "increment")} applied twice` : undefined;
 
 /** Describes the writes of a case without losses, and claims only what was checked. */
-export function describeSurvivors({ acknowledged, checked }: WriteFacts): string {
-  if (checked >= acknowledged) return "no acknowledged writes lost";
+export function describeSurvivors(
+  { writes: { acknowledged, checked }, notGuaranteed }: CaseFacts,
+  noLoss = "no acknowledged writes lost",
+): string {
+  if (checked >= acknowledged)
+    return notGuaranteed?.durability ? `${noLoss} (not guaranteed)` : noLoss;
   return checked === 0
     ? "durability not checked"
     : `${countText(checked)} of ${countOf(acknowledged, "write")} checked and intact`;

@@ -245,9 +245,10 @@ function createCaseFigures(answeredCase: AnsweredCase) {
       return requireValue(outage && describePhases(outage), "");
     },
     loss() {
-      const { writes } = getCaseFacts(result);
+      const facts = getCaseFacts(result);
+      const { writes } = facts;
       // The topic stays open, so that the outcome adds any increments that were applied twice.
-      if (writes.losses.length === 0) return describeSurvivors(writes);
+      if (writes.losses.length === 0) return describeSurvivors(facts);
       const damage = [...writes.losses.map(describeLoss), describeRepeats(writes) ?? []].flat();
       return requireValue(joinWithAnd(damage), "", "loss");
     },

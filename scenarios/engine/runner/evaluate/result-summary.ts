@@ -9,7 +9,7 @@ import {
   describeRequests,
   describeSurvivors,
 } from "../../../../properties/outcome/fact-text.ts";
-import type { CaseFacts, WriteFacts } from "../../../../properties/results/case-facts.ts";
+import type { CaseFacts } from "../../../../properties/results/case-facts.ts";
 import { getCheckName } from "../../../../properties/results/check-aliases.ts";
 import { isAllowedFailure, quoteCheckLabel } from "../../../../properties/results/lead.ts";
 import type { Measure } from "../../../../properties/results/measure.ts";
@@ -66,7 +66,7 @@ function summarizeFacts(
     requests !== undefined && (requests.failures.length > 0 || requests.notSent || !hasWrites);
   const parts = [
     isAboutRequests && describeRequests(requests, " requests"),
-    hasWrites && describeWrites(writes),
+    hasWrites && describeWrites(facts),
     hasWrites && (describeOutages(facts) ?? "no write outage"),
     leadership?.failovers && countOf(leadership.failovers, "failover"),
     ...systemParts,
@@ -74,13 +74,13 @@ function summarizeFacts(
   return `${parts.join("; ") || "The workload sent no request"}.`;
 }
 
-function describeWrites(writes: WriteFacts): string {
-  const { acknowledged, checked, losses } = writes;
-  const survival = checked === acknowledged ? "none lost" : describeSurvivors(writes);
+function describeWrites(facts: CaseFacts): string {
+  const { writes } = facts;
+  const { acknowledged, losses } = writes;
   return [
     `${countOf(acknowledged, "write")} acknowledged`,
     ...losses.map(describeLoss),
-    losses.length === 0 && acknowledged > 0 && survival,
+    losses.length === 0 && acknowledged > 0 && describeSurvivors(facts, "none lost"),
     describeRepeats(writes),
   ]
     .filter(Boolean)

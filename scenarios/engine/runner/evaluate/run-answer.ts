@@ -218,7 +218,7 @@ function listWriteFindings(result: CaseResult): readonly (string | false | undef
   const hasWrites = writes.acknowledged > 0;
   return [
     ...writes.losses.map(describeLoss),
-    hasWrites && writes.losses.length === 0 && describeSurvivors(writes),
+    hasWrites && writes.losses.length === 0 && describeSurvivors(facts),
     !hasWrites && (result.evidence?.writesAttempted ?? 0) > 0 && "no write acknowledged",
     describeRepeats(writes),
     describeOutages(facts),

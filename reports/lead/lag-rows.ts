@@ -8,7 +8,7 @@ import { findMax } from "../statistics/collections.ts";
 import {
   computeVisibilityPoints,
   findVisibilityTime,
-  type VisiblePoint,
+  listVisibilitySteps,
 } from "../statistics/visibility.ts";
 import type { CaseView } from "../viewer/case-view.ts";
 import type { Chart, Marker, SeriesRow } from "../viewer/chart.ts";
@@ -121,23 +121,28 @@ export const readTypeNames = {
 
 export function buildVisibilityRow(curve: StalenessCurve): SeriesRow {
   const points = computeVisibilityPoints(curve);
-  const times = [...points.map(({ from }) => from), points.at(-1)?.until ?? 0];
-  const toArea = (getShare: (point: VisiblePoint) => number) =>
-    ({ style: "area", times, values: [...points.map(getShare).map(toPercent), null] }) as const;
+  const steps = listVisibilitySteps(curve);
+  const times = steps.map(([from]) => from);
+  const toArea = (getShare: (share: number) => number) =>
+    ({
+      style: "area",
+      times,
+      values: steps.map(([, share]) => (share === null ? null : toPercent(getShare(share)))),
+    }) as const;
   const [half, all] = [findVisibilityTime(points, 0.5), findVisibilityTime(points, 1)];
   const mark = (text: string, at: number | undefined): Marker[] =>
     at === undefined || at === times[0] ? [] : [{ at, label: `${text} after ${lengthText(at)}` }];
   return {
     ...shareRow,
     label: readTypeNames[curve.reads],
-    note: all === times[0] ? "100 % returned the write" : "% that return the write",
+    note: all === times[0] ? "100 % returned the write" : "% that return or miss the write",
     series: [
-      { name: "reads that return the write", tone: "ok-fill", ...toArea(({ share }) => share) },
-      { name: "reads that miss it", tone: "b1", ...toArea(({ share }) => 1 - share) },
+      { name: "reads that return the write", tone: "ok-fill", ...toArea((share) => share) },
+      { name: "reads that miss it", tone: "b1", ...toArea((share) => 1 - share) },
     ],
     markers: [
       ...(half === all ? [] : mark("half", half)),
-      ...(all === undefined ? mark("some still stale", times.at(-2)) : mark("all", all)),
+      ...(all === undefined ? mark("some still stale", points.at(-1)?.from) : mark("all", all)),
     ],
   };
 }

@@ -37,7 +37,7 @@ export function renderStalenessPanel(view: CaseView): Markup | false {
       markup`<div class="wide" tabindex="0">${renderSummaryTable(rows, getMetrics(view.recording.result))}</div>
 <p class="small soft note">A read is N behind if it missed N newer versions of the item that were acknowledged before it began.${hasSessions(rows) && " The last three columns count reads that missed the client's own write, returned an older version than its earlier read of the same type, or missed a causally earlier write."}</p>`,
       renderChart(buildDistributionChart("visibility", staleness.map(buildVisibilityRow)), view, {
-        caption: `The share of reads that returned a write or a newer one, by the time since that write was acknowledged. Each step represents at least ${minItemsPerInterval} reads.`,
+        caption: `The shares of reads that returned a write (or a newer one) and that missed it, by the time since it was acknowledged. Delays without reads are blank, and those over 10 s count as 10 s. Steps with under ${minItemsPerInterval} reads are merged.`,
       }),
     ],
   );

@@ -1,5 +1,6 @@
 /** Prepares staleness curves for charts and tables. */
 
+import { findIntervalEnd } from "../../properties/metrics/staleness/tally.ts";
 import type { StalenessCurve } from "../../properties/results/run-result.ts";
 
 /** An interval of elapsed time since a write was acknowledged. */
@@ -16,18 +17,14 @@ export interface VisiblePoint {
 /** An interval with fewer items than this is too noisy and is merged with its neighbor. */
 export const minItemsPerInterval = 20;
 
-/** The end of the last interval, in µs. */
-const lastIntervalEnd = 10_000_000;
-
 /**
  * Converts a curve to points, merging intervals that have too few items. Each curve entry holds the
  * interval's start, the number of items read, and how many of those were up to date.
  */
 export function computeVisibilityPoints({ visibility }: StalenessCurve): readonly VisiblePoint[] {
   const points: VisiblePoint[] = [];
-  for (const [index, [from, items, current]] of visibility.entries()) {
-    const until = visibility[index + 1]?.[0] ?? lastIntervalEnd;
-    const point = { from, until, items, share: current / items };
+  for (const [from, items, current] of visibility) {
+    const point = { from, until: findIntervalEnd(from), items, share: current / items };
     const previous = points.at(-1);
     if (previous === undefined || previous.items >= minItemsPerInterval) points.push(point);
     else points[points.length - 1] = mergePoints(previous, point);
@@ -36,6 +33,18 @@ export function computeVisibilityPoints({ visibility }: StalenessCurve): readonl
   if (last === undefined || before === undefined || last.items >= minItemsPerInterval)
     return points;
   return [...points.slice(0, -2), mergePoints(before, last)];
+}
+
+/** Returns the steps of a chart. A delay without reads has no share, even inside a merged point. */
+export function listVisibilitySteps(
+  curve: StalenessCurve,
+): readonly (readonly [from: number, share: number | null])[] {
+  const points = computeVisibilityPoints(curve);
+  return curve.visibility.flatMap(([from], index) => {
+    const step = [from, points.findLast((point) => point.from <= from)!.share] as const;
+    const until = findIntervalEnd(from);
+    return curve.visibility[index + 1]?.[0] === until ? [step] : [step, [until, null] as const];
+  });
 }
 
 function mergePoints(one: VisiblePoint, next: VisiblePoint): VisiblePoint {

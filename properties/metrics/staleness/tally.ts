@@ -19,6 +19,10 @@ const edges: readonly number[] = [
   ),
 ];
 
+/** Returns the end of the interval that contains `time`. The last one also counts all later reads. */
+export const findIntervalEnd = (time: number): number =>
+  edges.find((edge) => edge > time) ?? 10_000_000;
+
 /** The last histogram bucket counts reads that lag by this many versions or more. */
 const maxVersionsBehind = 20;
 

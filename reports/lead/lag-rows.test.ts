@@ -66,7 +66,10 @@ test("reads either return or miss a write", (t) => {
     [1_000, 90, 90],
   ] as const;
   t.like(buildVisibilityRow({ reads: "eventual", items: 190, visibility, behind: [] }), {
-    series: [{ values: [40, 80, 100, null] }, { values: [60, 20, 0, null] }],
+    series: [
+      { values: [40, null, 80, null, 100, null] },
+      { values: [60, null, 20, null, 0, null] },
+    ],
     markers: [{ at: 300 }, { at: 1_000 }],
   });
 });

@@ -9,8 +9,8 @@ const curve = (...visibility: StalenessCurve["visibility"]): StalenessCurve => (
 test("an interval with few reads is merged with the next, and the last one with the previous", (t) => {
   const few = curve([0, 5, 0], [100, 15, 5], [1_000, 40, 40], [5_620, 3, 3]);
   t.deepEqual(computeVisibilityPoints(few), [
-    { from: 0, until: 1_000, items: 20, share: 0.25 },
-    { from: 1_000, until: 10_000_000, items: 43, share: 1 },
+    { from: 0, until: 133, items: 20, share: 0.25 },
+    { from: 1_000, until: 7_500, items: 43, share: 1 },
   ]);
 });
 

@@ -55,7 +55,7 @@ test("an increment overwritten by another Region is reported but violates no gua
 test("sequential increments are all applied", (t) => {
   const { measures, sentence } = added(5_000_000, 10_000_000);
   t.is(measures.overwrittenUpdates?.value, 0);
-  t.true(sentence.startsWith("3 writes acknowledged, none lost;"), sentence);
+  t.true(sentence.startsWith("3 writes acknowledged, none lost (not guaranteed);"), sentence);
 });
 
 test("an overwritten increment is a lost write, whether or not a put preceded it", (t) => {

@@ -43,7 +43,7 @@ cases:
 answer:
   outcome:
     - { case: promoting the standby, text: "promoting the standby: {loss}, {outage}" }
-    - { case: waiting for the primary, text: "waiting for the primary: {loss}, {outage}" }
+    - { case: waiting for the primary, text: "waiting: {loss}, {outage}" }
   cause:
     - case: promoting the standby
       text: The commits that the standby has not received exist only on the old primary.

@@ -1,4 +1,5 @@
 import test from "ava";
+import { createStalenessTally } from "../../properties/metrics/staleness/tally.ts";
 import type { Incident } from "../../properties/results/incident.ts";
 import { summarizeLags } from "../../properties/results/lag-distribution.ts";
 import type { CaseRecording } from "../../properties/results/run-result.ts";
@@ -96,4 +97,32 @@ test("a thinned series keeps its extremes at their times", (t) => {
   );
   t.true(times.length < 1_000);
   t.deepEqual([times[values.indexOf(9)], times[values.indexOf(0)]], [77, 78]);
+});
+
+function buildRemoteRow(...reads: readonly (readonly [after: number, isVisible: boolean])[]) {
+  const tally = createStalenessTally("region");
+  for (const [after, isVisible] of reads) {
+    tally.noteWrite(after, isVisible);
+    tally.noteRead(isVisible ? 0 : 1);
+  }
+  return buildVisibilityRow(tally.curve()!);
+}
+
+test("reads that miss a write after 20 ms say nothing about later delays", (t) => {
+  const times = [17_800, 23_700];
+  t.like(buildRemoteRow(...Array(100).fill([20_000, false])), {
+    note: "% that return or miss the write",
+    series: [
+      { times, values: [0, null] },
+      { times, values: [100, null] },
+    ],
+  });
+});
+
+test("the delays between merged intervals stay blank", (t) => {
+  const { series } = buildRemoteRow([20_000, false], [25_000, false], [2e6, true], [2e6, true]);
+  t.deepEqual(
+    [20_000, 25_000, 1e5, 2e6, 3e6].map((time) => getValueAt(series[0]!, time)),
+    [50, 50, null, 50, null],
+  );
 });

@@ -138,7 +138,7 @@ export function buildVisibilityRow(curve: StalenessCurve): SeriesRow {
     note: all === times[0] ? "100 % returned the write" : "% that return or miss the write",
     series: [
       { name: "reads that return the write", tone: "ok-fill", ...toArea((share) => share) },
-      { name: "reads that miss it", tone: "b1", ...toArea((share) => 1 - share) },
+      { name: "reads that miss the write", tone: "b1", ...toArea((share) => 1 - share) },
     ],
     markers: [
       ...(half === all ? [] : mark("half", half)),

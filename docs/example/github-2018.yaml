@@ -27,4 +27,4 @@ cases:
 metrics: [lost, failovers, writeLatencyAfterFaultsP50]
 answer: >-
   The failover lost {lost of failover} writes, and raised the median write latency to
-  {writeLatencyAfterFaultsP50 of failover}. With nofailover, no acknowledged write was lost.
+  {writeLatencyAfterFaultsP50 of failover}. With nofailover: {loss of nofailover}.

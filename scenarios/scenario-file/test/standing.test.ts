@@ -11,7 +11,11 @@ import {
   seedEvidence,
 } from "../../../properties/outcome/evidence.ts";
 import { explainVerdict } from "../../../properties/outcome/expectations.ts";
-import { describeCaseOutcome } from "../../../properties/outcome/outcome.ts";
+import {
+  describeCaseOutcome,
+  describeOutcome,
+  formatHeadline,
+} from "../../../properties/outcome/outcome.ts";
 import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import { isAllowedFailure } from "../../../properties/results/lead.ts";
 import type { CaseResult, RunResult } from "../../../properties/results/run-result.ts";
@@ -105,6 +109,32 @@ duration: 1s`);
     ["None seen", "None seen", "None seen", "None lost"],
   );
   t.regex(entries[1]!.notGuaranteed!, /semisynchronous replication falls back/);
+});
+
+test("the headline of an asynchronous failover says that durability is not guaranteed", async (t) => {
+  const result = await run(`systems: [postgres:local]
+workload: { rate: 20/s, writes: 100% }
+duration: 45s
+cases:
+  - { name: planned, faults: [{ at: 2s, step-down: primary }] }
+  - { name: crash, faults: [{ at: 2s, crash: primary }] }`);
+  for (const text of [formatHeadline(describeOutcome(result)), result.sentence])
+    t.regex(text, /no acknowledged writes lost \(not guaranteed\)/);
+});
+
+test("answers, labels and summaries qualify only the durability that is not guaranteed", async (t) => {
+  for (const [level, suffix] of [
+    ["local", " (not guaranteed)"],
+    ["on", ""],
+  ]) {
+    const { sentence, cases } = await run(`systems: [postgres:${level}]
+workload: { rate: 20/s, writes: 100% }
+duration: 1s
+answer: It ended with {loss}.`);
+    t.is(sentence, `It ended with no acknowledged writes lost${suffix}.`);
+    t.is(describeCaseOutcome(cases[0]!).label, `Available, no acknowledged writes lost${suffix}`);
+    t.true(cases[0]!.sentence.includes(`none lost${suffix};`));
+  }
 });
 
 test("a run without reads holds, and claims no consistency", async (t) => {

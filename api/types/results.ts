@@ -31,6 +31,7 @@ export type {
   LeadershipFacts,
   Loss,
   MembershipFacts,
+  Overload,
   QueryFacts,
   RegionSwitchFacts,
   RequestFacts,

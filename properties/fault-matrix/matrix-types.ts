@@ -3,6 +3,7 @@
 import type { ScorecardCell } from "../outcome/scorecard.ts";
 import type { CaseFacts } from "../results/case-facts.ts";
 import type { OutcomeTone } from "../results/outcome-result.ts";
+import type { SeedEvidence } from "../results/study-result.ts";
 import type { UncheckedExpectation, Verdict } from "../results/verdict.ts";
 
 /** A gateway is the load balancer or proxy through which the clients of a zone connect. */
@@ -116,8 +117,7 @@ export interface CellRun {
   readonly scorecard?: Readonly<Record<string, ScorecardCell | undefined>> | undefined;
   /** The run's CP or AP label, if it has one. */
   readonly cap?: ScorecardCell | undefined;
-  /** The checks that reached a verdict. */
-  readonly checks?: readonly string[] | undefined;
+  readonly evidence?: Pick<SeedEvidence, "checks" | "unchecked"> | undefined;
 }
 
 /** From the least to the most serious. */

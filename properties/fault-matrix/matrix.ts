@@ -52,9 +52,14 @@ export function summarizeMatrix(
     : missing > 0
       ? `the results lack ${countOf(missing, "run")}.`
       : `${required.length > 0 ? survival : ""}no check failed in ${countOf(runs.length, "run")}.${qualifySurvival(runs, columns.length > 1)}`;
+  const temporaryPasses = runs.flatMap(({ cell, evidence }) =>
+    (evidence?.unchecked ?? [])
+      .filter(({ steadyState }) => steadyState)
+      .map((each) => (columns.length > 1 ? { ...each, scope: `"${cell.column}"` } : each)),
+  );
   return {
     verdict,
-    sentence: sentence + describeUnchecked(listUndecided(plan, runs)),
+    sentence: sentence + describeUnchecked([...listUndecided(plan, runs), ...temporaryPasses]),
     outcome: describeOutcome(cells, name, missing),
     columns,
     cells,
@@ -67,7 +72,7 @@ export function summarizeMatrix(
 /** A guarantee of the system can decide an expectation that the cells lack. */
 const listUndecided = ({ unchecked = [] }: MatrixPlan, runs: readonly CellRun[]) =>
   unchecked.flatMap((each): UncheckedExpectation[] => {
-    const { length } = runs.filter(({ checks }) => !checks?.includes(each.name));
+    const { length } = runs.filter(({ evidence }) => !evidence?.checks.includes(each.name));
     if (each.isOmitted || length === runs.length) return [each];
     return length > 0 ? [{ ...each, scope: countOf(length, "run") }] : [];
   });
@@ -96,7 +101,7 @@ function summarizeColumn(runs: readonly CellRun[]): readonly MatrixCell[] {
         .map((run): MatrixCell => {
           const {
             cell: { file, text, column, row, machine, role, parts, isSimultaneous },
-            checks: _,
+            evidence: _,
             ...result
           } = run;
           const summary = summarizeImpact(run, usual.get(run.seed));

@@ -1,14 +1,48 @@
 /** Finds the user's expectations that no run decided, and words them for every verdict. */
 
 import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
+import type { Duration } from "../../sim/kernel/time.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
+import { formatDuration } from "../../sim/parts/text/duration-text.ts";
 import { getCaseLabel } from "../results/lead.ts";
 import type { CaseResult } from "../results/run-result.ts";
 import type { SeedEvidence } from "../results/study-result.ts";
 import type { UncheckedExpectation } from "../results/verdict.ts";
 
 /** Returns sentences that each start with a space, to follow the text of a verdict. */
-export function describeUnchecked(unchecked: readonly UncheckedExpectation[] = []): string {
+export const describeUnchecked = (unchecked: readonly UncheckedExpectation[] = []): string =>
+  describeSkipped(unchecked.filter(({ steadyState }) => !steadyState)) +
+  describeTemporaryPasses(unchecked.filter(({ steadyState }) => steadyState));
+
+/** Describes each metric once, by the limit and case that need the shortest run to fail. */
+function describeTemporaryPasses(limits: readonly UncheckedExpectation[]): string {
+  const byMetric = groupBy(limits.toSorted(compareExamples), (it) => it.steadyState!.metric);
+  const examples = Array.from(byMetric.values(), (group) => {
+    const { label, reason, scope, steadyState } = group[0]!;
+    const others = new Set(group.map((each) => each.scope)).size - 1;
+    const place = scope ? ` for ${scope}${others > 0 ? ` (and ${others} more)` : ""}` : "";
+    const { duration = 0 } = steadyState!;
+    return {
+      label,
+      duration,
+      ending: `${duration ? "cannot" : "may not"} last${place}: ${reason}.`,
+    };
+  });
+  return Array.from(
+    groupBy(examples, ({ ending }) => ending),
+    ([ending, group]) => {
+      const labels = joinWithAnd(group.map(({ label }) => `"${label}"`));
+      const duration = Math.max(...group.map((each) => each.duration)) as Duration;
+      const [subject, object] =
+        group.length === 1 ? [`limit ${labels} was`, "it"] : [`limits ${labels} were`, "them"];
+      const advice =
+        duration && ` A duration of ${formatDuration(duration)} would break ${object}.`;
+      return ` The ${subject} met, but ${ending}${advice || ""}`;
+    },
+  ).join("");
+}
+
+function describeSkipped(unchecked: readonly UncheckedExpectation[]): string {
   const endings = Array.from(
     groupBy(unchecked, ({ label, reason }) => `${label}\n${reason}`).values(),
     (group) => {
@@ -87,7 +121,7 @@ export class UncheckedTotals {
       point.skips.set(key, count);
       count.runs += 1;
       if (checks.includes(example.name)) count.runsWithCheck += 1;
-      if (rankExample(example) < rankExample(count.example)) count.example = example;
+      if (compareExamples(example, count.example) < 0) count.example = example;
     }
   }
 
@@ -103,7 +137,8 @@ export class UncheckedTotals {
         .filter((each) =>
           each.example.isOmitted
             ? each.runs === runs
-            : each.runsWithCheck === (checks.get(each.example.name) ?? 0),
+            : each.example.steadyState ||
+              each.runsWithCheck === (checks.get(each.example.name) ?? 0),
         )
         .map(({ example, runs: skippedRuns }) => {
           const hasRun = points.some(
@@ -132,11 +167,19 @@ export class UncheckedTotals {
   }
 }
 
-const identify = ({ name, scope, isOmitted }: UncheckedExpectation): string =>
-  JSON.stringify([name, scope, isOmitted]);
+/** The draws of a property can each have another limit on the same metric. */
+const identify = ({ name, scope, isOmitted, steadyState }: UncheckedExpectation): string =>
+  JSON.stringify([steadyState?.metric ?? name, scope, isOmitted]);
 
-const rankExample = ({ needsEvidence, reason }: UncheckedExpectation): string =>
-  `${needsEvidence ? 0 : 1}${reason}`;
+function compareExamples(one: UncheckedExpectation, other: UncheckedExpectation): number {
+  const getDuration = (it: UncheckedExpectation) => it.steadyState?.duration ?? Number.MAX_VALUE;
+  const getText = ({ needsEvidence, reason, label }: UncheckedExpectation) =>
+    `${needsEvidence ? 0 : 1}${reason}\n${label}`;
+  return (
+    getDuration(one) - getDuration(other) ||
+    Number(getText(one) > getText(other)) - Number(getText(one) < getText(other))
+  );
+}
 
 const listSorted = <Value>(map: ReadonlyMap<string, Value>): Value[] =>
   [...map].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, value]) => value);

@@ -5,7 +5,7 @@ import { measureText } from "../metrics/measure-text.ts";
 import { findMetricRecord, isHigherBetter } from "../metrics/metric-labels.ts";
 import { capitalize } from "../outcome/findings.ts";
 import type { FindingCount, SampleFinding, Study, StudyPoint } from "../results/study-result.ts";
-import { overloadName, topicNames, unknownCapacityName } from "./findings.ts";
+import { isLeadingOverload, topicNames, unknownCapacityName } from "./findings.ts";
 import { describeEffect } from "./study-effect.ts";
 import { formatPointName, isOnlyLatency, isSameFinding } from "./study-wording.ts";
 
@@ -22,7 +22,7 @@ export function rankFindings(keyMetrics: readonly string[] = []) {
     100 * toneOrder.indexOf(name === unknownCapacityName ? "good" : tone) +
     (topic === "loss" || topic === "consistency" || keyMetrics.includes(metric) ? 0 : 10) +
     // A load that cannot last matters more than its symptoms in a short run.
-    (name === overloadName ? -20 : topicOrder.indexOf(topic)) +
+    (isLeadingOverload({ name, topic }) ? -20 : topicOrder.indexOf(topic)) +
     // The other outages are defined relative to the main write outage, so they follow it.
     (topic === "outage" && metric !== "longestOutage" ? 0.5 : 0);
   const getUnit = ({ amount }: FindingCount) =>
@@ -95,9 +95,9 @@ export function summarizeOutcome(
     new Set(all.flatMap((each) => (each.metrics[name] ? each.scenario : []))).size;
   leadMetrics.sort((one, other) => countScenarios(other) - countScenarios(one));
   const effect = describeEffect(subjects, points, leadMetrics);
-  const { tone = "good", name: gravestName, metric: gravestMetric } = gravest.main ?? {};
+  const { tone = "good", metric: gravestMetric } = gravest.main ?? {};
   // Another metric must not displace a loss, violation, overload or unknown result.
-  const isMinor = tone === "good" || (tone === "degraded" && gravestName !== overloadName);
+  const isMinor = tone === "good" || (tone === "degraded" && !isLeadingOverload(gravest.main!));
   const isAnswer = effect?.isAnswer && (isMinor || effect.metric === gravestMetric);
   const createOutcome = (text: string): Study["outcome"] => {
     if (effect === undefined) return { tone, label: text };

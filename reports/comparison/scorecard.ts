@@ -141,7 +141,10 @@ function listSacrifices(result: MeasuredCase): readonly (string | undefined)[] {
   const problems = [
     ...tradeOffs,
     findProblem(lost, "lost writes"),
-    findProblem(throttling, "throttled requests"),
+    findProblem(
+      throttling,
+      requests?.throttledAttempts ? "throttled requests" : "would throttle a lasting load",
+    ),
     findProblem(lag, "had a long lag"),
     otherViolations && "failed a check",
   ];

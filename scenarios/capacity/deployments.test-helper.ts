@@ -1,6 +1,6 @@
 /** Deployments whose demand and supply follow from the manual, independently of the overload rule. */
 
-/** A short run meets each limit, and a run of ten minutes breaks it. */
+/** A short run meets each limit, which the real table would exceed within ten minutes. */
 export const overloaded = {
   // 10 puts/s of 3 KB need 30 WCU. The table has 15, and burst capacity for 300 s.
   "orders table on burst capacity": {

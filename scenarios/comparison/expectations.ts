@@ -25,8 +25,8 @@ export function withExpectations(
     // Every file has this guard, although its author did not write it.
     if (name === "serves-requests" && (row === undefined || row.verdict === "holds")) return [];
     // The verdict names a skipped expectation.
-    if (result?.evidence?.unchecked?.some((each) => each.name === name && !each.isOmitted))
-      return [];
+    const unchecked = result?.evidence?.unchecked?.find((it) => it.name === name && !it.isOmitted);
+    if (unchecked && !unchecked.steadyState) return [];
     const label = `${getCheckLabel(row ?? property)}${expected === "broken" ? " is violated" : ""}`;
     const verdict = row === undefined ? "unknown" : expectationVerdict(row);
     const reason = row?.reason ?? notComparable ?? "it was not checked";

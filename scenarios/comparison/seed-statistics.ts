@@ -32,9 +32,7 @@ export function createComparisonStudy() {
       }));
       const { first = seed, count = 0 } = header?.seeds ?? {};
       const seeds = { first, last: seed, count: count + 1 };
-      const unchecked = ((header ?? run).unchecked ?? []).filter(({ name, scope }) =>
-        run.unchecked?.some((each) => each.name === name && each.scope === scope),
-      );
+      const unchecked = mergeUnchecked((header ?? run).unchecked, run.unchecked);
       header = {
         tool,
         version,
@@ -66,6 +64,19 @@ export function createComparisonStudy() {
       return { study, results: { ...header, systems }, ...totals.decide() };
     },
   };
+}
+
+/** One seed is enough to decide an expectation, or to show that a limit cannot last. */
+function mergeUnchecked(
+  earlier: Comparison["unchecked"] = [],
+  added: Comparison["unchecked"] = [],
+) {
+  const isIn = (list: typeof added, { name, scope }: (typeof added)[number]) =>
+    list.some((each) => each.name === name && each.scope === scope);
+  return [
+    ...earlier.filter((each) => each.steadyState || isIn(added, each)),
+    ...added.filter((each) => each.steadyState && !isIn(earlier, each)),
+  ];
 }
 
 function toSample(system: ComparedSystem): CaseSample {

@@ -55,7 +55,7 @@ export async function runFaultMatrix(
   for (const seed of new SeedSearch(scenario, seeds).seeds)
     for (const cell of plan.cells) {
       const { result, outcome } = await runCell(cell, file.content.tables, { seed });
-      runs.push({ cell, seed, checks: seedEvidence(result.cases).checks, ...outcome });
+      runs.push({ cell, seed, evidence: seedEvidence(result.cases), ...outcome });
     }
   return summarizeMatrix(plan, runs);
 }

@@ -29,7 +29,9 @@ import { controlSchema, scenarioFileSchema } from "./schema/schema.ts";
 type Changes = Readonly<Record<string, string>>;
 
 /** Placeholders that stand for several words, such as "writes unavailable for 1.5 s". */
-export const phrases = ["outage", "loss", "failover", "cap"] as const;
+const reservedPhrases = ["outage", "loss", "failover", "cap"] as const;
+/** A file of an earlier release may have a control with a later phrase's name, which then replaces it. */
+export const phrases = [...reservedPhrases, "sustainedShare"] as const;
 
 const listEntries = (document: ParsedDocument): readonly Entry[] =>
   isObject(document.data) && document.data.controls !== undefined
@@ -197,7 +199,7 @@ function validateName(entry: Entry, targets: readonly ControlTarget[], cases: re
     ((isPath(name) || name === "client") && "is a key of the file") ||
     ((name === "bug" || isOther) && "is a setting that it does not set") ||
     (findBoundedMetric(name) && "is a metric") ||
-    (phrases.some((each) => each === name) && "is a placeholder");
+    (reservedPhrases.some((each) => each === name) && "is a placeholder");
   if (problem) entry.fail(`the control's name "${name}" ${problem}: choose another`, "key");
 }
 

@@ -11,7 +11,7 @@ import { findObstacle, mergeGroups } from "../../../scenarios/capacity/plan/dema
 import type { PlanOptions } from "../../../scenarios/capacity/plan/plan.ts";
 import { listRegionNames } from "../../../scenarios/capacity/plan/usage.ts";
 import { completeRunUsage, hasUnscannedBytes } from "../../../scenarios/capacity/run-usage.ts";
-import { getCapacityModel } from "../../../scenarios/engine/case-demand.ts";
+import { isUserTable } from "../../../scenarios/engine/case-demand.ts";
 import type { Case } from "../../../scenarios/engine/scenario.ts";
 import type { Workload } from "../../../sim/client/workload/workload.ts";
 import { bytesText } from "../../../sim/parts/text/number-text.ts";
@@ -30,7 +30,7 @@ export function billRun(request: RunRequest, cases: readonly CaseRecording[]): B
     const scenarioCase = scenario.cases[position];
     const table = scenarioCase?.table;
     if (usage === undefined || table === undefined) return recording;
-    const options = getCapacityModel(table) && planned[position];
+    const options = isUserTable(table) ? planned[position] : undefined;
     if (options === undefined)
       return { ...recording, usage: { ...usage, regionNames: listRegionNames(table) } };
     // A workload file has its own length, and --for can end a workload before its phases do.

@@ -91,7 +91,7 @@ function summarizeCells(plan: SweepPlan, lines: readonly SeedLine[]): Partial<Su
       return upgradeCellRun({
         cell: cells[variant!.index]!,
         seed,
-        checks: line.evidence?.checks,
+        evidence: line.evidence,
         ...results,
       });
     });

@@ -27,6 +27,7 @@ import { checkLateFault } from "./late-fault-oracle.test-helper.ts";
 import { checkMatrixCell } from "./matrix-oracle.test-helper.ts";
 import { checkCutOff, checkEqualHistories } from "./outage-oracles.test-helper.ts";
 import { checkOutcome } from "./outcome-oracle.test-helper.ts";
+import { checkOverload } from "./overload-oracle.test-helper.ts";
 import { checkSameVerdict } from "./same-verdict-oracle.test-helper.ts";
 
 type Complaints = AsyncGenerator<string, void, void>;
@@ -291,4 +292,5 @@ export const rerunOracles: Readonly<Record<string, (run: FileRun) => Complaints>
   "late-fault": checkLateFault,
   control: checkControl,
   copy: checkCopy,
+  overload: checkOverload,
 };

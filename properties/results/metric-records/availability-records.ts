@@ -15,6 +15,7 @@ import {
   quantity,
   share,
   time,
+  worsenedBy,
   zeroIfAbsent,
 } from "./metric-record.ts";
 import { databasesWith } from "./metric-scope.ts";
@@ -90,13 +91,19 @@ export const availability = {
       "Share of the requests sent during any fault that were served within the deadline.",
   }),
   availabilityAfterFaults: share("served within the deadline after faults", higher, compared),
-  availability: share("served within the deadline", higher, compared, {
+  availability: share("served within the deadline", worsenedBy("throttling"), higher, compared, {
     description: "Share of all requests that were served within the deadline.",
   }),
-  throttledRequestShare: share("throttled overall", zeroIfAbsent, compared, {
-    description:
-      "Share of all requests that throttling rejected or delayed beyond the deadline. The shares for one side or period leave these requests out.",
-  }),
+  throttledRequestShare: share(
+    "throttled overall",
+    worsenedBy("throttling"),
+    zeroIfAbsent,
+    compared,
+    {
+      description:
+        "Share of all requests that throttling rejected or delayed beyond the deadline. The shares for one side or period leave these requests out.",
+    },
+  ),
   longestOutage: time("longest write outage", outage, compared, {
     shown: "with-writes",
     description: "Longest time in which writes were pending and none was served.",
@@ -118,7 +125,7 @@ export const availability = {
     description:
       "Times that another node became the leader or primary. Elections at startup and after the workload do not count.",
   }),
-  requestsServed: share("requests served", {
+  requestsServed: share("requests served", worsenedBy("throttling"), {
     states: "availability",
     isSuccessShare: true,
     shown: "always",
@@ -126,16 +133,23 @@ export const availability = {
     description:
       "Share of requests that succeeded, after retries. A failed condition counts as served.",
   }),
-  writesServed: share("writes served", {
+  writesServed: share("writes served", worsenedBy("write-throttling"), {
     states: "availability",
     isSuccessShare: true,
     description: "Share of writes that succeeded, after retries.",
   }),
-  served: share("attempts served", perRegion, { isSuccessShare: true }),
-  throttledShare: share("attempts throttled", needs("table"), harmful, zeroIfAbsent, {
-    states: "availability",
-    description: "Share of attempts that were throttled, including retries.",
-  }),
+  served: share("attempts served", worsenedBy("throttling"), perRegion, { isSuccessShare: true }),
+  throttledShare: share(
+    "attempts throttled",
+    worsenedBy("throttling"),
+    needs("table"),
+    harmful,
+    zeroIfAbsent,
+    {
+      states: "availability",
+      description: "Share of attempts that were throttled, including retries.",
+    },
+  ),
   itemCollectionLimitErrors: count(
     "writes to a full item collection",
     dynamodb,
@@ -151,32 +165,65 @@ export const availability = {
     shown: "if-nonzero",
     description: "Estimated requests that clients did not send because a fault had stopped them.",
   }),
-  requestsThrottled: count("requests throttled", needs("table"), harmful, zeroIfAbsent, {
-    topic: "throttling",
-    states: "availability",
-    shown: "if-nonzero",
-    description: "Requests that were still throttled after their retries.",
-  }),
+  requestsThrottled: count(
+    "requests throttled",
+    worsenedBy("throttling"),
+    needs("table"),
+    harmful,
+    zeroIfAbsent,
+    {
+      topic: "throttling",
+      states: "availability",
+      shown: "if-nonzero",
+      description: "Requests that were still throttled after their retries.",
+    },
+  ),
   itemsTooLarge: count("items too large", dynamodb, harmful, zeroIfAbsent, { shown: "if-nonzero" }),
   keysTooLong: count("keys too long", dynamodb, harmful, zeroIfAbsent, { shown: "if-nonzero" }),
   transactionsTooLarge: count("transactions too large", dynamodb, harmful, zeroIfAbsent, {
     shown: "if-nonzero",
   }),
-  requestsRejected: count("requests rejected", harmful, zeroIfAbsent, {
+  requestsRejected: count("requests rejected", worsenedBy("throttling"), harmful, zeroIfAbsent, {
     description: "Unserved requests whose last attempt definitely had no effect.",
   }),
   requestsWithUnknownOutcome: count("requests without a response", harmful, zeroIfAbsent, {
     description: "Unserved requests whose last attempt has an unknown outcome.",
   }),
-  writeAttemptsRejected: count("write attempts rejected", harmful),
+  writeAttemptsRejected: count("write attempts rejected", worsenedBy("write-throttling"), harmful),
   writeAttemptsIndeterminate: count("writes with an unknown outcome", harmful),
-  throttled: count("attempts throttled", needs("table"), harmful, zeroIfAbsent),
-  throttledPerSecond: quantity("attempts throttled per second", needs("table"), harmful, perRegion),
-  writesThrottledPerSecond: quantity("writes throttled per second", harmful),
-  readsThrottledPerSecond: quantity("reads throttled per second", harmful),
-  throttledByGsi: count("writes throttled by a GSI", needs("gsi"), harmful, zeroIfAbsent),
+  throttled: count(
+    "attempts throttled",
+    worsenedBy("throttling"),
+    needs("table"),
+    harmful,
+    zeroIfAbsent,
+  ),
+  throttledPerSecond: quantity(
+    "attempts throttled per second",
+    worsenedBy("throttling"),
+    needs("table"),
+    harmful,
+    perRegion,
+  ),
+  writesThrottledPerSecond: quantity(
+    "writes throttled per second",
+    worsenedBy("write-throttling"),
+    harmful,
+  ),
+  readsThrottledPerSecond: quantity(
+    "reads throttled per second",
+    worsenedBy("read-throttling"),
+    harmful,
+  ),
+  throttledByGsi: count(
+    "writes throttled by a GSI",
+    worsenedBy("index-backlog"),
+    needs("gsi"),
+    harmful,
+    zeroIfAbsent,
+  ),
   rejectedWithXidWraparound: count("writes rejected near ID wraparound", harmful),
-  unprocessedItems: count("unprocessed items", dynamodb, harmful),
+  unprocessedItems: count("unprocessed items", worsenedBy("throttling"), dynamodb, harmful),
   queriesCanceled: count("queries canceled", only("relational"), harmful),
   dnsLookupsFailed: count("DNS lookups failed", catalogOnly, harmful),
   requests: count("requests"),
@@ -187,16 +234,40 @@ export const availability = {
       "Share of the workload's duration in which no client had a write outage, in nines: 99.9% is 3. It describes a month only if the run is typical of one.",
   }),
   longestOutageStart: time("start of the longest outage"),
-  putsPerSecond: quantity("puts per second", higher),
+  putsPerSecond: quantity("puts per second", worsenedBy("write-throttling"), higher),
   writesOfferedPerSecond: quantity("writes requested per second"),
   readsOfferedPerSecond: quantity("reads requested per second"),
-  writesAdmittedPerSecond: quantity("writes admitted per second", higher),
-  readsAdmittedPerSecond: quantity("reads admitted per second", higher),
-  admittedPerSecond: quantity("requests admitted per second", higher, perRegion),
-  writeUnitsPerSecond: quantity("WCU consumed per second", higher, dynamodb, {
-    description: "WCU consumed per second of the workload, excluding indexes.",
-  }),
-  readUnitsPerSecond: quantity("RCU consumed per second", higher, dynamodb),
+  writesAdmittedPerSecond: quantity(
+    "writes admitted per second",
+    worsenedBy("write-throttling"),
+    higher,
+  ),
+  readsAdmittedPerSecond: quantity(
+    "reads admitted per second",
+    worsenedBy("read-throttling"),
+    higher,
+  ),
+  admittedPerSecond: quantity(
+    "requests admitted per second",
+    worsenedBy("throttling"),
+    higher,
+    perRegion,
+  ),
+  writeUnitsPerSecond: quantity(
+    "WCU consumed per second",
+    worsenedBy("write-throttling"),
+    higher,
+    dynamodb,
+    {
+      description: "WCU consumed per second of the workload, excluding indexes.",
+    },
+  ),
+  readUnitsPerSecond: quantity(
+    "RCU consumed per second",
+    worsenedBy("read-throttling"),
+    higher,
+    dynamodb,
+  ),
   peakWriteUnitsPerSecond: quantity("peak WCU consumed per second", dynamodb, {
     description: "The most WCU consumed in one second of the run, by the time of the response.",
   }),
@@ -204,7 +275,7 @@ export const availability = {
   throttledLatencyP99: time("throttled request p99", needs("table")),
   firstThrottledAfter: time("time until throttling", higher, needs("table")),
   batches: count("batches", dynamodb),
-  partialBatches: count("partial batches", dynamodb),
+  partialBatches: count("partial batches", worsenedBy("throttling"), dynamodb),
   requestTypes: count("request types"),
   unfinishedOutages: count("unfinished outages", zeroIfAbsent, {
     description: "1 if the longest write outage lasted until the workload ended.",
@@ -212,20 +283,29 @@ export const availability = {
   writeAttempts: count("write attempts"),
   writeAttemptsServed: count("write attempts served", higher),
   strongReadAttempts: count("strong read attempts"),
-  strongReadAttemptsRejected: count("strong read attempts rejected"),
+  strongReadAttemptsRejected: count("strong read attempts rejected", worsenedBy("read-throttling")),
   strongReadAttemptsIndeterminate: count("strong reads without a response", {
     description: "Strong read attempts with an unknown outcome.",
   }),
   eventualReadAttempts: count("eventual read attempts"),
   eventualReadAttemptsServed: count("eventual reads served", higher),
-  eventualReadAttemptsRejected: count("eventual read attempts rejected"),
+  eventualReadAttemptsRejected: count(
+    "eventual read attempts rejected",
+    worsenedBy("read-throttling"),
+  ),
   eventualReadAttemptsIndeterminate: count("eventual reads without a response", {
     description: "Eventual read attempts with an unknown outcome.",
   }),
   speculativeRetries: count("speculative retries", only("cassandra")),
-  adaptiveRetryDelays: count("requests delayed by the client", dynamodb, zeroIfAbsent, {
-    description: "Times that a client in adaptive retry mode delayed a request.",
-  }),
+  adaptiveRetryDelays: count(
+    "requests delayed by the client",
+    worsenedBy("throttling"),
+    dynamodb,
+    zeroIfAbsent,
+    {
+      description: "Times that a client in adaptive retry mode delayed a request.",
+    },
+  ),
   connectionPoolWaits: count("waits for a connection", dynamodb, zeroIfAbsent, {
     description: "Times that a request waited for a free connection in the client's pool.",
   }),

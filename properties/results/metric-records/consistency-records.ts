@@ -25,6 +25,7 @@ import {
   perRegion,
   share,
   time,
+  worsenedBy,
   zeroIfAbsent,
 } from "./metric-record.ts";
 import { databasesWith } from "./metric-scope.ts";
@@ -85,14 +86,20 @@ export const consistency = {
     description:
       "Share of gets that missed a write that was acknowledged, in any Region, before the read started.",
   }),
-  staleQueries: share("stale queries", harmful, compared, {
+  staleQueries: share("stale queries", worsenedBy("index-backlog"), harmful, compared, {
     description:
       "Share of queries, scans and read transactions that omitted an item or returned an outdated one.",
   }),
-  indexQueriesMissingItems: share("index queries missing an item", harmful, compared, {
-    description:
-      "Share of the queries and scans of an index that omitted an item whose write was acknowledged before they started.",
-  }),
+  indexQueriesMissingItems: share(
+    "index queries missing an item",
+    worsenedBy("index-backlog"),
+    harmful,
+    compared,
+    {
+      description:
+        "Share of the queries and scans of an index that omitted an item whose write was acknowledged before they started.",
+    },
+  ),
   staleEventualReadShare: share("stale eventual reads", harmful, { states: "staleness" }),
   lost: count("writes lost", damage, compared, {
     shown: "with-writes",

@@ -7,6 +7,7 @@ import {
   type MetricFields,
   type MetricRecords,
   time,
+  worsenedBy,
 } from "./metric-record.ts";
 
 const always = { shown: "always" } as const;
@@ -18,16 +19,17 @@ interface RequestType {
   readonly display?: MetricFields;
   /** Its latency is also measured before, during and after faults. */
   readonly hasPeriods?: true;
+  readonly isWrite?: true;
 }
 
 const requestTypes = {
-  write: { label: "write", display: { ...always, ...compared }, hasPeriods: true },
+  write: { label: "write", display: { ...always, ...compared }, hasPeriods: true, isWrite: true },
   read: { label: "read", display: compared },
   strongRead: { label: "strong read", display: always, hasPeriods: true },
   eventualRead: { label: "eventual read", display: always, hasPeriods: true },
   query: { label: "query", display: compared },
   scan: { label: "scan" },
-  transactWrite: { label: "write transaction", display: compared },
+  transactWrite: { label: "write transaction", display: compared, isWrite: true },
   transactGet: { label: "read transaction", scope: dynamodb },
 } satisfies Readonly<Record<string, RequestType>>;
 
@@ -44,13 +46,15 @@ const periods = Object.entries({
 
 function createLatencies(
   kind: string,
-  { label, scope = {}, display = {}, hasPeriods }: RequestType,
+  { label, scope = {}, display = {}, hasPeriods, isWrite }: RequestType,
 ): MetricRecords[] {
-  const createRecord = (suffix: string, description: string) =>
-    time(label + suffix, scope, { description });
+  const backoff = worsenedBy(isWrite ? "write-throttling" : "read-throttling");
+  const createRecord = (suffix: string, description: string, fields: MetricFields = {}) =>
+    time(label + suffix, scope, fields, { description });
   const latency = createRecord(
     "",
     `Time from the first attempt of a successful ${label} to its response, including retries and backoff.`,
+    backoff,
   );
   return [
     createStatistics(
@@ -67,7 +71,11 @@ function createLatencies(
     createStatistics(
       `${kind}LatencyWithFailures`,
       ["P50", "P99", "Max"],
-      createRecord(" (including failures)", `Latency of each ${label}, even if it was not served.`),
+      createRecord(
+        " (including failures)",
+        `Latency of each ${label}, even if it was not served.`,
+        backoff,
+      ),
     ),
     ...(hasPeriods ? periods : []).map(([period, clause]) =>
       createStatistics(

@@ -7,6 +7,13 @@ import type { TableFeature } from "./metric-scope.ts";
 /** "count" is a whole number. A "number" is in the unit that the metric's label gives. */
 export type MetricUnit = "time" | "share" | "count" | "number" | "dollars";
 
+export type OverloadEffect =
+  | "throttling"
+  | "read-throttling"
+  | "write-throttling"
+  | "index-backlog"
+  | "stream-backlog";
+
 export interface MetricRecord<Unit extends MetricUnit = MetricUnit> {
   /** The name for readers. It includes the unit, unless that is a time, a share or a price. */
   readonly label: string;
@@ -33,6 +40,8 @@ export interface MetricRecord<Unit extends MetricUnit = MetricUnit> {
   readonly isHigherBetter?: true;
   /** The longest of several periods, so a longer run can raise the value but cannot lower it. */
   readonly isMaximum?: true;
+  /** The effect of a lasting overload that makes the metric worse in a longer run. */
+  readonly worsenedBy?: OverloadEffect;
   /** When the metric is shown although the scenario does not name it. */
   readonly shown?: "always" | "with-writes" | "if-nonzero";
   /** `compare` has a row for the metric. */
@@ -70,6 +79,7 @@ export const damage = { ...harmful, isDamage: true } as const;
 export const higher = { isHigherBetter: true } as const;
 export const maximum = { isMaximum: true } as const;
 export const compared = { isCompared: true } as const;
+export const worsenedBy = (effect: OverloadEffect): MetricFields => ({ worsenedBy: effect });
 
 type Statistic = "P50" | "P95" | "P99" | "Max";
 

@@ -14,6 +14,7 @@ import {
   only,
   share,
   time,
+  worsenedBy,
   zeroIfAbsent,
 } from "./metric-record.ts";
 import { databasesWith } from "./metric-scope.ts";
@@ -21,7 +22,7 @@ import { databasesWith } from "./metric-scope.ts";
 const lag = { topic: "lags", states: "lag" } as const;
 
 export const replication = {
-  retries: count("retries", {
+  retries: count("retries", worsenedBy("throttling"), {
     shown: "if-nonzero",
     description: "Attempts after the first, except inside MongoDB's driver.",
   }),
@@ -60,7 +61,7 @@ export const replication = {
   ...createStatistics(
     "indexLag",
     ["P50", "P99", "Max"],
-    time("index lag", needs("gsi"), lag, {
+    time("index lag", needs("gsi"), lag, worsenedBy("index-backlog"), {
       description: "Time from a write's commit until a GSI had it, including pending updates.",
     }),
     { P50: compared, Max: { ...compared, ...maximum } },
@@ -80,10 +81,16 @@ export const replication = {
       "Longest time from a failure until a replication group's new replica was complete.",
   }),
   splits: count("partition splits", needs("table"), zeroIfAbsent, { topic: "splits" }),
-  indexOwnWriteMissRate: share("index reads missing own write", harmful, compared, {
-    description:
-      "Share of the items read from an index that do not reflect the reader's own last write.",
-  }),
+  indexOwnWriteMissRate: share(
+    "index reads missing own write",
+    worsenedBy("index-backlog"),
+    harmful,
+    compared,
+    {
+      description:
+        "Share of the items read from an index that do not reflect the reader's own last write.",
+    },
+  ),
   hintsDropped: count("hints dropped", only("cassandra"), harmful),
   elections: count("elections", only(...databasesWith.elections)),
   electionsStarted: count("elections started", dynamodb),
@@ -97,8 +104,18 @@ export const replication = {
   groupsNeedingRepair: count("replication groups to repair", needs("table"), zeroIfAbsent),
   groupsRepaired: count("replication groups repaired", needs("table"), zeroIfAbsent),
   indexEntries: count("index entries", needs("gsi"), zeroIfAbsent),
-  indexBacklogMax: count("max entries in GSI backlog", needs("gsi"), zeroIfAbsent),
-  indexBacklogAtEnd: count("entries in GSI backlog at the end", needs("gsi"), zeroIfAbsent),
+  indexBacklogMax: count(
+    "max entries in GSI backlog",
+    worsenedBy("index-backlog"),
+    needs("gsi"),
+    zeroIfAbsent,
+  ),
+  indexBacklogAtEnd: count(
+    "entries in GSI backlog at the end",
+    worsenedBy("index-backlog"),
+    needs("gsi"),
+    zeroIfAbsent,
+  ),
   staleDnsUpdateDelay: time("delay of the stale update", catalogOnly),
   emptyDnsRecordDuration: time("time without a DNS address", catalogOnly),
   timeToRepair: time("time to repair", catalogOnly),
@@ -108,7 +125,7 @@ export const streams = {
   ...createStatistics(
     "streamLag",
     ["P50", "P99", "Max"],
-    time("stream lag", needs("stream"), lag, {
+    time("stream lag", needs("stream"), lag, worsenedBy("stream-backlog"), {
       description:
         "Lag of the stream consumer. In a global table, the stream metrics describe the replication between Regions.",
     }),
@@ -121,9 +138,16 @@ export const streams = {
   expiredItems: count("expired items deleted", needs("ttl"), zeroIfAbsent),
   streamRecordsAppliedTwice: count("changes applied twice", needs("stream"), harmful),
   streamRecordsOutOfOrder: count("changes out of order", needs("stream"), harmful),
-  streamBacklog: count("changes unprocessed at the end", needs("stream"), harmful, zeroIfAbsent),
+  streamBacklog: count(
+    "changes unprocessed at the end",
+    worsenedBy("stream-backlog"),
+    needs("stream"),
+    harmful,
+    zeroIfAbsent,
+  ),
   streamBacklogAge: time(
     "age of oldest unprocessed change",
+    worsenedBy("stream-backlog"),
     needs("stream"),
     harmful,
     zeroIfAbsent,

@@ -213,11 +213,14 @@ const computeRecordBytes = ({ stream }: DescribedTable, { itemBytes }: Traffic):
 /** Each partition of the table has its own queue to each GSI. Only those with writes fill up. */
 export function resizeIndexQueues({ resources, input: { config } }: PlanState): void {
   const [table, ...gsis] = resources as [Resource, ...Resource[]];
-  // This is the effective number of partitions, which is N if N of them share the writes evenly.
-  const activeQueues = 1 / sumBy(table.partitions.write, ({ write }) => write * write);
+  const activeQueues = countActiveQueues(table);
   for (const gsi of gsis) {
     gsi.maxBacklog = config.gsiBackPressure
       ? activeQueues * computeIndexQueueLimit(config, table.spec.indexes![gsi.index]!)
       : Number.POSITIVE_INFINITY;
   }
 }
+
+/** The effective number of a table's partitions, which is N if N of them share the writes evenly. */
+export const countActiveQueues = ({ partitions }: Resource): number =>
+  1 / sumBy(partitions.write, ({ write }) => write * write);

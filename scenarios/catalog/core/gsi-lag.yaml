@@ -38,7 +38,7 @@ controls:
 answer:
   outcome: >-
     GSI lag was {indexLagP50 of healthy GSI} (median, with assumed delays), and up to {indexLagMax of GSI leader crash} after the GSI's leader crashed.
-    A GSI with {indexWcu} WCU throttled {throttledShare of underprovisioned GSI} of the table's requests
+    A GSI with {indexWcu} WCU and a shortened queue throttled {throttledShare of underprovisioned GSI} of the table's requests
   result: >-
     By {indexLagP50 of healthy GSI} when healthy (the median, with assumed delays), and by up to {indexLagMax of GSI leader crash}
     after its leader crashed.
@@ -46,7 +46,9 @@ answer:
     - case: underprovisioned GSI
       text: >-
         Updates wait in a queue, and a full queue throttles the table's writes.
-        With {indexWcu} WCU, the GSI fell up to {indexLagMax} behind and throttled {throttledShare} of the requests.
+        With {indexWcu} WCU, a shortened queue and no burst capacity, the GSI fell up to {indexLagMax} behind and throttled {throttledShare} of the requests.
+    - case: underprovisioned GSI
+      text: Under a lasting load, it throttles {sustainedShare}.
     - case: GSI leader crash
       text: >-
         A synchronous update, which DynamoDB does not offer, lags too, but the write is acknowledged only after it.

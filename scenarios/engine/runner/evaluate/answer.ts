@@ -70,6 +70,8 @@ export interface CaseFigures {
   loss(): string;
   /** Examples: "gave up availability (CP)", "gave up consistency (AP)". */
   cap?(): string;
+  /** The share of requests that an overload throttles in the steady state, such as "43.2 %". */
+  sustainedShare?(): string;
   /** The value that a setting had. */
   setting?(name: string): string;
   /** What a check found, such as "write skew", or `ifHeld` if it passed. */
@@ -162,6 +164,7 @@ function renderFromFigures(parts: readonly AnswerPart[], figures: Figures): read
       loss: () => `${figures.counted("lost", "acknowledged write", name)} lost`,
       failover: () => omit(""),
       cap: () => omit(""),
+      sustainedShare: () => omit(""),
       setting: () => omit(""),
       finding: () => omit(""),
     });
@@ -255,6 +258,11 @@ function createCaseFigures(answeredCase: AnsweredCase) {
     cap() {
       const cap = describeCap(result);
       return cap ? `${cap.detail} (${cap.text})` : "showed no trade-off";
+    },
+    sustainedShare() {
+      const { overloads = [] } = getCaseFacts(result);
+      const [share] = overloads.flatMap(({ throttledShare }) => throttledShare ?? []);
+      return shareText(requireValue(share, 0));
     },
     setting: (name) => requireValue(findSettingValue(result.settings ?? [], name), ""),
     finding(name, ifHeld) {

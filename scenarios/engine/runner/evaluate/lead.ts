@@ -100,7 +100,14 @@ export function chooseLead(
 
 /** Ranks equally severe cases by lost writes, affected requests, outage, then overload. */
 function measureHarm(result: CaseResult): readonly number[] {
-  const { writes, outage, requests, failsCapacity, incidents = [] } = getCaseFacts(result);
+  const {
+    writes,
+    outage,
+    requests,
+    failsCapacity,
+    overloads,
+    incidents = [],
+  } = getCaseFacts(result);
   const delayed = incidents
     .filter(({ kind }) => kind === "outage")
     .reduce((sum, { count, unserved = 0 }) => sum + count - unserved, 0);
@@ -108,7 +115,7 @@ function measureHarm(result: CaseResult): readonly number[] {
     writes.losses.reduce((sum, { count }) => sum + count, writes.appliedTwice ?? 0),
     requests === undefined ? 0 : 1 - (requests.served - delayed) / requests.total,
     outage === undefined ? 0 : outage.until - outage.from,
-    failsCapacity ? 1 : 0,
+    failsCapacity || overloads ? 1 : 0,
   ];
 }
 

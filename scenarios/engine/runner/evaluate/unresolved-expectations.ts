@@ -6,7 +6,7 @@ import { toCheckId } from "../../../../properties/results/check-aliases.ts";
 import { toStandardMetric } from "../../../../properties/results/metric-aliases.ts";
 import { type History, isWrite } from "../../../../sim/client/history.ts";
 import { isThrottled, mayWrite } from "../../../../sim/client/request-classes.ts";
-import { getCapacityModel } from "../../case-demand.ts";
+import { isUserTable } from "../../case-demand.ts";
 import type { Case, Expectation } from "../../scenario.ts";
 import { listMissingValues, type TableEffect } from "../../unresolved-values.ts";
 import { createUndecided } from "./required-expectations.ts";
@@ -16,7 +16,7 @@ export function guardUnresolvedTable(
   { table }: Pick<Case, "table">,
   history: History,
 ): readonly Expectation[] {
-  if (!getCapacityModel(table) || !table?.noteDetails?.some(({ missing }) => missing))
+  if (!isUserTable(table) || !table?.noteDetails?.some(({ missing }) => missing))
     return expectations;
   const requests = history.operations.filter(({ phase }) => phase === "load");
   const access = {

@@ -1,0 +1,110 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import test, { type ExecutionContext } from "ava";
+import fc from "fast-check";
+import { everyScenarioHolds } from "../../../scenarios/property-tests/every-scenario-holds.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
+
+function withFile(t: ExecutionContext, file: object = {}) {
+  const { directory, type } = createTestCli(t).with({
+    scenarios: new URL("../../../scenarios/catalog/", import.meta.url),
+  });
+  writeFileSync(join(directory, "a.yaml"), JSON.stringify({ systems: "dynamodb", ...file }));
+  return async (line: string) => {
+    const { code, out, err } = await type(...line.split(" "), "--report", "page.html");
+    const readPage = () => readFileSync(join(directory, "page.html"), "utf8");
+    return { code, text: (out + err).replaceAll(/\s+/g, " "), readPage };
+  };
+}
+
+const gate = {
+  systems: "dynamodb",
+  table: { wcu: 100, indexes: [{ name: "by-day", partitionKey: "day", wcu: 10 }] },
+  workload: { rate: 30, writes: 1, keys: 50 },
+  duration: "2s",
+  expect: { metrics: { requestsThrottled: { max: 0 } } },
+} as const;
+
+for (const line of [
+  "run a.yaml --seed 1",
+  "run a.yaml --seed 1 --quiet",
+  "run a.yaml quorum-writes --seed 1 --jobs 1",
+  "run a.yaml --seeds 2 --jobs 1",
+  "run a.yaml --vary workload.rate=5,30 --seeds 1 --jobs 1",
+  "compare a.yaml --seed 1",
+  "compare a.yaml --seeds 2",
+])
+  test(`${line} says that a met limit cannot last`, async (t) => {
+    const { code, text, readPage } = await withFile(t, gate)(line);
+    t.is(code, 0, text);
+    t.regex(
+      text,
+      /verdict: holds.*"requests throttled at most 0" was met, but cannot last[^:]*: GSI by-day needs 30 WCU and sustains 10, so throttling starts after about 51 s\. A duration of 80s would/,
+    );
+    t.notRegex(text, /dynamodb throttled requests/);
+    t.true(readPage().includes("A duration of 80s would"));
+  });
+
+test.serial("a property warns once, also if its draws have different limits", (t) => {
+  const { warn } = console;
+  const lines: string[] = [];
+  console.warn = (line) => lines.push(line);
+  t.teardown(() => Object.assign(console, { warn }));
+  const loads = fc.integer({ min: 15, max: 40 }).map((rate) => ({
+    ...gate,
+    workload: { ...gate.workload, rate },
+    expect: { metrics: { requestsThrottled: { max: rate } } },
+  }));
+  everyScenarioHolds(loads, { runs: 4 });
+  t.is(lines.join("\n").match(/cannot last: GSI by-day/g)?.length, 1);
+});
+
+test("a topic states an overload that its run is too short to show", async (t) => {
+  const run = withFile(t);
+  t.regex(
+    (await run("run hot-partition-throttling --set rate=22/s --seed 1")).text,
+    /outcome: ▲ This load cannot last: one partition of table my-table needs 1,100 WCU and sustains 1,000/,
+  );
+  t.regex(
+    (await run("run gsi-lag --vary indexWcu=5,20 --seeds 1 --jobs 1")).text,
+    /indexWcu = 20 \(but a GSI cannot sustain the load\)/,
+  );
+});
+
+test("the sustained share of gsi-lag is that of a long run", async (t) => {
+  const run = withFile(t);
+  const { text } = await run("run gsi-lag --seed 7");
+  const [, stated] = /a shortened queue.*Under a lasting load, it throttles ([\d.]+)/.exec(text)!;
+  const { cases } = JSON.parse((await run("run gsi-lag --seed 7 --length 1min --json")).text);
+  const { served, total } = cases[2].facts.requests;
+  t.true(Math.abs(100 * (1 - served / total) - Number(stated)) < 5, `${served} of ${total}`);
+});
+
+test("a last rate continues in the capacity answer only if it has no end", async (t) => {
+  const run = (last: string) =>
+    withFile(t, {
+      table: { wcu: 100 },
+      workload: { rate: ["2/s:30s", last], writes: 1, itemBytes: "10KB", keys: 50 },
+      duration: "35s",
+    })("run a.yaml --seed 1 --max-throttled 0%");
+  const { code, text } = await run("15/s");
+  t.is(code, 1);
+  t.regex(text, /capacity answer: No.*33\.3 %/);
+  t.is((await run("15/s:5s")).code, 0);
+});
+
+test("a stuck consumer is not the table's fault", async (t) => {
+  const run = withFile(t, {
+    table: { stream: true, function: "fails-on=key-1" },
+    workload: { rate: "5/s", writes: 1, keys: 5 },
+  });
+  for (const [line, expected] of [
+    ["run a.yaml --seed 1", /outcome: ▲ The stream consumer is stuck on a rejected record/],
+    ["run a.yaml --seeds 2 --jobs 1", /outcome: ▲ The stream consumer cannot keep up/],
+    ["compare a.yaml --seed 1", /had a long lag/],
+  ] as const) {
+    const { text } = await run(line);
+    t.regex(text, expected);
+    t.notRegex(text, /not yet|cannot sustain|would throttle/i);
+  }
+});

@@ -1,0 +1,29 @@
+import type { RunResult } from "../../../properties/results/run-result.ts";
+import type { FileRun } from "./file-run.test-helper.ts";
+
+/** Longer runs would cost more than several new files. */
+const maxDuration = 60e6;
+
+/** On a table that is too small for the file's workload, a run of the printed duration fails its limit. */
+export async function* checkOverload({
+  file: { table, workload, tenants, phases, client },
+  rerun,
+}: Pick<FileRun, "file" | "rerun">): AsyncGenerator<string, void, void> {
+  const { partitionKey, sortKey, indexes } = table ?? {};
+  const { length: _, ...endless } = workload;
+  const file = {
+    systems: ["dynamodb"],
+    table: { partitionKey, sortKey, indexes, wcu: 2, rcu: 2, start: "new" },
+    ...{ workload: endless, tenants, phases, client },
+    duration: "5s",
+    expect: { metrics: { requestsThrottled: { max: 150 } } },
+  };
+  const first = await rerun("run", file, "--json", "--no-shrink");
+  if (first.code !== 0) return;
+  const { evidence } = (JSON.parse(first.out) as RunResult).cases[0]!;
+  const { duration } = evidence?.unchecked?.[0]?.steadyState ?? {};
+  if (duration === undefined || duration > maxDuration) return;
+  const longer = { ...file, duration: `${duration / 1e6}s` };
+  const { code, out, err } = await rerun("run", longer, "--no-shrink", "--quiet");
+  if (code !== 1) yield `exit code ${code}: with a duration of ${longer.duration} ${out}${err}`;
+}

@@ -1,0 +1,9 @@
+import test from "ava";
+import { checkOverload } from "./overload-oracle.test-helper.ts";
+
+test("the overload oracle notices a printed duration that still passes", async (t) => {
+  const cases = [{ evidence: { unchecked: [{ steadyState: { duration: 20e6 } }] } }];
+  const rerun = async () => ({ code: 0, out: JSON.stringify({ cases }), err: "" });
+  const { value } = await checkOverload({ file: { workload: {} }, rerun }).next();
+  t.regex(`${value}`, /^exit code 0: with a duration of 20s/);
+});

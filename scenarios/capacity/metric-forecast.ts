@@ -1,0 +1,138 @@
+/** Estimates the metrics that an overload would cause in a longer run. Times are in seconds. */
+
+import type { MetricName } from "../../properties/results/metric-records/metric-records.ts";
+import { roundRate } from "./plan/limits.ts";
+import type { Shortage } from "./plan/shortages.ts";
+import { sumBy } from "./plan/timeline.ts";
+import type { QueueTotals, Trajectory } from "./plan/trajectory.ts";
+
+export interface LastingLoad {
+  readonly trajectory: Trajectory;
+  /** One plan for each stream consumer. */
+  readonly streams: readonly Trajectory[];
+  readonly shortages: readonly Shortage[];
+  /** The reads that the plan leaves out, but that count toward the shares of a run. */
+  readonly readBacksPerWrite: number;
+}
+
+export interface LongerRun {
+  readonly length: number;
+  /** The failures and backlogs are those of this time in the plan, multiplied by `harmFactor`. */
+  readonly harmTime: number;
+  readonly harmFactor: number;
+}
+
+/** Returns the value in the metric's base unit, or undefined if a plan does not model the metric. */
+export function forecastMetric(
+  load: LastingLoad,
+  name: string,
+  run: LongerRun,
+): number | undefined {
+  const { trajectory, streams } = load;
+  const { length, harmTime, harmFactor } = run;
+  const { read, write, all } = countRequests(load, run);
+  const getHarm = (source: Trajectory, values: readonly number[]) =>
+    harmFactor * source.getValue(values, harmTime);
+  const toLag = (queues: readonly Queue[], quantile: number) => () =>
+    1e6 * harmFactor * estimateLag(queues, harmTime, quantile);
+  const indexes = trajectory.indexes.map((totals) => ({ trajectory, totals, laggingShare: 1 }));
+  const consumers = streams.map((each) => ({
+    trajectory: each,
+    totals: each.stream,
+    laggingShare: each.laggingShare,
+  }));
+  const stuck = streams.filter(({ worstShard }) => worstShard?.supply === 0);
+  const getStreamAge = (sources = streams) =>
+    1e6 * Math.max(...sources.map((it) => getHarm(it, it.streamAge)));
+  const formulas: Partial<Record<MetricName, () => number>> = {
+    requestsThrottled: () => Math.floor(all.failed),
+    requestsRejected: () => Math.floor(all.failed),
+    throttled: () => Math.floor(all.throttled),
+    writeAttemptsRejected: () => Math.floor(write.throttled),
+    throttledByGsi: () => Math.floor(getHarm(trajectory, trajectory.throttledByGsi)),
+    throttledShare: () => all.throttled / (all.throttled + all.served),
+    throttledRequestShare: () => all.failed / (all.failed + all.served),
+    requestsServed: () => all.served / (all.failed + all.served),
+    availability: () => all.served / (all.failed + all.served),
+    writesServed: () => write.served / (write.failed + write.served),
+    writesThrottledPerSecond: () => write.throttled / length,
+    readsThrottledPerSecond: () => read.throttled / length,
+    writesAdmittedPerSecond: () => write.served / length,
+    readsAdmittedPerSecond: () => read.served / length,
+    indexLagP50: toLag(indexes, 0.5),
+    indexLagP99: toLag(indexes, 0.99),
+    indexLagMax: toLag(indexes, 1),
+    indexBacklogMax: () => Math.floor(getHarm(trajectory, trajectory.longestIndexQueue)),
+    streamLagP50: toLag(consumers, 0.5),
+    streamLagP99: toLag(consumers, 0.99),
+    streamLagMax: getStreamAge,
+    // These are measured after the run has let the consumers catch up, which a stuck one cannot.
+    ...(stuck.length > 0 && {
+      streamBacklogAge: () => getStreamAge(stuck),
+      streamBacklog: () => Math.floor(sumBy(stuck, (it) => getHarm(it, it.stream.backlog))),
+    }),
+  };
+  return formulas[name as MetricName]?.();
+}
+
+function countRequests({ trajectory, shortages, readBacksPerWrite }: LastingLoad, run: LongerRun) {
+  const count = (direction: "read" | "write", unit: Shortage["unit"], unplanned: number) => {
+    const totals = trajectory[direction];
+    // Without a lasting shortage, the plan's throttling is not part of this forecast.
+    const factor = shortages.some((each) => each.unit === unit) ? run.harmFactor : 0;
+    const requests = trajectory.getValue(totals.requests, run.length) + unplanned;
+    const failed = Math.min(requests, factor * trajectory.getValue(totals.failed, run.harmTime));
+    const throttled = factor * trajectory.getValue(totals.throttled, run.harmTime);
+    return { served: requests - failed, failed, throttled };
+  };
+  const write = count("write", "WCU", 0);
+  const read = count("read", "RCU", readBacksPerWrite * write.served);
+  const sum = (field: keyof typeof read) => read[field] + write[field];
+  return {
+    read,
+    write,
+    all: { served: sum("served"), failed: sum("failed"), throttled: sum("throttled") },
+  };
+}
+
+/** Returns the share of the requests that fail by throttling in the last tenth of the plan. */
+export function computeSustainedShare(load: LastingLoad): number {
+  const countUntil = (fraction: number) => {
+    const length = fraction * load.trajectory.times.at(-1)!;
+    return countRequests(load, { length, harmTime: length, harmFactor: 1 }).all;
+  };
+  const [start, end] = [countUntil(0.9), countUntil(1)];
+  const failed = end.failed - start.failed;
+  return roundRate(failed / (failed + end.served - start.served));
+}
+
+interface Queue {
+  readonly trajectory: Trajectory;
+  readonly totals: QueueTotals;
+  /** The share of the arrivals that join the backlog. The others are processed at once. */
+  readonly laggingShare: number;
+}
+
+const samplesPerQueue = 200;
+
+/** Returns a quantile of the waits in first-in, first-out queues. A pending wait counts until `end`. */
+function estimateLag(queues: readonly Queue[], end: number, quantile: number): number {
+  const waits = queues.flatMap(({ trajectory, totals, laggingShare }) => {
+    const arrived = totals.arrived.map((count) => count * laggingShare);
+    const processed = arrived.map((count, at) => count - totals.backlog[at]!);
+    const total = trajectory.getValue(totals.arrived, end);
+    const weight = (total * laggingShare) / samplesPerQueue;
+    const sampled = Array.from({ length: samplesPerQueue }, (_, at) => {
+      const position = (at + 0.5) * weight;
+      const finish = Math.min(end, trajectory.findTime(processed, position));
+      return { wait: Math.max(0, finish - trajectory.findTime(arrived, position)), weight };
+    });
+    return [{ wait: 0, weight: total * (1 - laggingShare) }, ...sampled];
+  });
+  let longer = (1 - quantile) * sumBy(waits, ({ weight }) => weight);
+  for (const { wait, weight } of waits.sort((one, other) => other.wait - one.wait)) {
+    longer -= weight;
+    if (longer < 0) return wait;
+  }
+  return 0;
+}

@@ -1,0 +1,117 @@
+import test from "ava";
+import type { CaseResult } from "../../properties/results/run-result.ts";
+import { simulate } from "../engine/testing/simulate.ts";
+import { parseScenario } from "../scenario-file/scenario-file.ts";
+import { healthy, overloaded } from "./deployments.test-helper.ts";
+
+const run = async (description: object) =>
+  simulate(await parseScenario(JSON.stringify(description)), { seed: 1 });
+
+for (const [name, description] of Object.entries(healthy))
+  test(`no overload: ${name}`, async (t) => {
+    const { verdict, cases } = await run(description);
+    t.is(verdict, "holds");
+    t.is(cases[0]!.facts!.overloads, undefined);
+    t.is(cases[0]!.evidence!.unchecked, undefined);
+  });
+
+const { "slow function with single records": drained, ...others } = overloaded;
+
+test("no duration is promised for a backlog that the end of a run works off", async (t) => {
+  t.regex((await run(drained)).checkSummary!, /met, but may not last: .* and sustains [\d.]+\.$/);
+  const { metrics } = (await run({ ...drained, duration: "20s" })).cases[0]!;
+  t.is(metrics!.streamBacklog, 0);
+  t.true(metrics!.streamLagMax! > 60e6);
+});
+
+for (const [name, description] of Object.entries(others))
+  test(`the printed duration breaks the limit: ${name}`, async (t) => {
+    const { verdict, checkSummary = "", cases } = await run(description);
+    t.is(verdict, "holds");
+    const [, duration] =
+      /cannot last: .* A duration of (\S+) would break it/.exec(checkSummary) ?? [];
+    t.truthy(duration, checkSummary);
+    const longer = await run({ ...description, duration });
+    const failed = longer.cases[0]!.properties.filter((check) => check.verdict === "broken");
+    t.deepEqual(
+      failed.map((check) => check.name),
+      [cases[0]!.evidence!.unchecked![0]!.name],
+    );
+  });
+
+const smallIndex = { wcu: 100, indexes: [{ name: "by-day", partitionKey: "day", wcu: 10 }] };
+const runWrites = (table: object, workload: object, rest = {}) =>
+  run({
+    systems: "dynamodb",
+    table,
+    workload: { rate: 30, writes: 1, keys: "1G", items: 0, ...workload },
+    duration: "1s",
+    ...rest,
+  });
+
+test("only a limit that the steady state can break gets a caveat", async (t) => {
+  const { cases } = await runWrites(
+    smallIndex,
+    { rate: 24, writes: 0.5 },
+    {
+      expect: {
+        metrics: {
+          // One write in six fails, and a full queue of 1,000 entries takes 100 s.
+          requestsServed: { min: "80%" },
+          writesServed: { min: "95%" },
+          indexLagMax: { max: "5min" },
+          indexLagP50: { max: "20s" },
+          throttled: { min: 0 },
+          readsThrottledPerSecond: { max: 0 },
+          readLatencyP50: { max: "1s" },
+          writeLatencyP50: { max: "1s" },
+        },
+      },
+    },
+  );
+  t.deepEqual(
+    cases[0]!.evidence!.unchecked!.map(({ steadyState: it }) => [it!.metric, "duration" in it!]),
+    [
+      ["writesServed", true],
+      ["indexLagP50", true],
+      ["writeLatencyP50", false],
+    ],
+  );
+});
+
+test("the reads of readBack hide no overload, and count toward its share", async (t) => {
+  const { cases } = await runWrites(smallIndex, { readBack: { after: "50ms" } });
+  // Of 30 writes and 10 reads per second, 20 writes fail.
+  t.like(cases[0]!.facts!.overloads, [{ demand: 30, supply: 10, throttledShare: 0.5 }]);
+});
+
+test("a GSI without back pressure lags, but throttles nothing", async (t) => {
+  const metrics = { requestsThrottled: { max: 0 }, indexLagMax: { max: "5min" } };
+  const rest = { settings: { gsiBackPressure: false }, expect: { metrics } };
+  const [{ facts, evidence }] = (await runWrites(smallIndex, {}, rest)).cases as [CaseResult];
+  t.deepEqual(facts!.overloads, [
+    { kind: "gsi", resource: "GSI by-day", unit: "WCU", demand: 30, supply: 10 },
+  ]);
+  t.deepEqual(
+    evidence!.unchecked!.map((each) => each.steadyState!.metric),
+    ["indexLagMax"],
+  );
+});
+
+test("queries of a growing table are no overload", async (t) => {
+  const workload = { writes: undefined, requests: "put=1,query=1", keys: 3, sortKeys: "time" };
+  const { cases } = await runWrites({ sortKey: "at", wcu: 100, rcu: 100 }, workload);
+  t.is(cases[0]!.facts!.overloads, undefined);
+});
+
+test("only the slow one of two consumers is named", async (t) => {
+  const consumers = [
+    { name: "audit", kind: "archive" },
+    { name: "mail", kind: "archive", function: "batch=1" },
+  ];
+  const { cases } = await runWrites({ wcu: 100, stream: true, consumers }, {});
+  t.deepEqual(
+    cases[0]!.facts!.overloads!.map(({ resource, demand, supply }) => [resource, demand, supply]),
+    [["the stream consumer mail", 30, 4]],
+  );
+});

@@ -1,0 +1,93 @@
+/** Records the running totals of a plan, from which the metrics of a run of any length follow. */
+
+import type { Flow } from "./flows.ts";
+import { countActiveQueues, type PlanState } from "./setup.ts";
+import { listCapacityShortages, listShardShortages, type Shortage } from "./shortages.ts";
+import { sumBy } from "./timeline.ts";
+
+/** Each list has one value for each of the `times` of its trajectory. */
+export type RequestTotals = Readonly<Record<"requests" | "failed" | "throttled", number[]>>;
+export type QueueTotals = Readonly<Record<"arrived" | "backlog", number[]>>;
+
+const createRequestTotals = (): RequestTotals => ({ requests: [0], failed: [0], throttled: [0] });
+const createQueueTotals = (): QueueTotals => ({ arrived: [0], backlog: [0] });
+
+export class Trajectory {
+  /** In seconds. */
+  readonly times = [0];
+  readonly read = createRequestTotals();
+  readonly write = createRequestTotals();
+  readonly throttledByGsi = [0];
+  readonly indexes: QueueTotals[] = [];
+  /** The entries in the longest queue from one partition to one GSI. */
+  readonly longestIndexQueue = [0];
+  readonly stream = createQueueTotals();
+  /** The highest age of an unprocessed record so far, in seconds. */
+  readonly streamAge = [0];
+  /** These fields describe the last step. */
+  shortages: readonly Shortage[] = [];
+  worstShard: Shortage | undefined;
+  /** The share of the stream's records that go to shards with a shortage. */
+  laggingShare = 0;
+  private servedWrites = 0;
+
+  record(state: PlanState, isLast: boolean): void {
+    const { context, reads, gsiReads, writes, stream } = state;
+    this.times.push(context.now + context.step);
+    recordRequests(this.read, [reads, ...gsiReads]);
+    recordRequests(this.write, [writes]);
+    let throttledByGsi = 0;
+    let maxBacklog = 0;
+    for (let position = 0; position < writes.gsis.length; position += 1) {
+      const gsi = writes.gsis[position]!;
+      this.indexes[position] ??= createQueueTotals();
+      const { arrived, backlog } = this.indexes[position]!;
+      const entries = (writes.served - this.servedWrites) * context.costs.indexEntries[gsi.index]!;
+      arrived.push(arrived.at(-1)! + entries);
+      backlog.push(gsi.backlog);
+      maxBacklog = Math.max(maxBacklog, gsi.backlog);
+      throttledByGsi += gsi.write.throttleEvents;
+    }
+    this.servedWrites = writes.served;
+    this.throttledByGsi.push(throttledByGsi);
+    this.longestIndexQueue.push(maxBacklog && maxBacklog / countActiveQueues(writes.resource));
+    this.stream.arrived.push(stream?.records ?? 0);
+    this.stream.backlog.push(stream?.backlog ?? 0);
+    this.streamAge.push(stream?.maxAge ?? 0);
+    if (!isLast) return;
+    this.shortages = listCapacityShortages(state);
+    const shards = listShardShortages(state);
+    this.worstShard = shards[0];
+    this.laggingShare = sumBy(shards, ({ demand }) => demand / stream!.lastDemand);
+  }
+
+  /** Returns the value of one of its lists at a time. */
+  getValue(values: readonly number[], time: number): number {
+    return interpolate(this.times, values, time);
+  }
+
+  /** Returns when a total reaches a value, or the end of the plan if it never does. */
+  findTime(totals: readonly number[], value: number): number {
+    return interpolate(totals, this.times, value);
+  }
+}
+
+function recordRequests(totals: RequestTotals, flows: readonly Flow[]): void {
+  totals.requests.push(sumBy(flows, (flow) => flow.requests));
+  totals.failed.push(sumBy(flows, (flow) => flow.failed));
+  totals.throttled.push(sumBy(flows, (flow) => flow.throttled));
+}
+
+/** @param inputs in ascending order */
+function interpolate(inputs: readonly number[], outputs: readonly number[], input: number): number {
+  let [low, high] = [0, inputs.length - 1];
+  if (input <= inputs[low]!) return outputs[low]!;
+  if (input > inputs[high]!) return outputs[high]!;
+  while (high - low > 1) {
+    const middle = (low + high) >> 1;
+    if (inputs[middle]! < input) low = middle;
+    else high = middle;
+  }
+  const fraction = (input - inputs[low]!) / (inputs[high]! - inputs[low]!);
+  return outputs[low]! + fraction * (outputs[high]! - outputs[low]!);
+}

@@ -8,7 +8,7 @@ import { escapeControls } from "./value-text.ts";
 
 const maxNames = 3;
 
-function nameRead(call: CallRecord): string {
+export function nameRead(call: CallRecord): string {
   const { IndexName } = asObject(call.input);
   if (call.operation.startsWith("List")) return call.operation;
   const operation = call.operation === "ExecuteStatement" ? "SELECT" : call.operation;
@@ -46,7 +46,7 @@ export class PagingCoverage {
 }
 
 /** Reads with different expressions come from different code, which may page differently. */
-function toRequestKey(call: CallRecord): string {
+export function toRequestKey(call: CallRecord): string {
   const { KeyConditionExpression, FilterExpression } = asObject(call.input);
   // A suite can give its tables a random suffix in each run.
   const name = nameRead(call).replaceAll(/[\da-f-]{8,}|\d+/gi, "0");

@@ -4,7 +4,6 @@ import { counted } from "../../sim/parts/text/counted.ts";
 import { suggestNearest } from "../../sim/parts/text/nearest.ts";
 import { describeCallFault, findLag, isCallFault, type ProgramFault } from "../calls/call-fault.ts";
 import { addBackgroundFaults } from "../calls/draw-background-faults.ts";
-import { PagingCoverage } from "../calls/paging-coverage.ts";
 import { type SeedFailure, searchSeeds } from "../calls/seed-search.ts";
 import { describeSummary, type SeedsSummary } from "../calls/seeds-summary.ts";
 import { TableReliance } from "../calls/table-reliance.ts";
@@ -18,8 +17,9 @@ import { formatTestReplay } from "../failure-text/replay-command.ts";
 import { writeFailurePage } from "../failure-text/write-failure-page.ts";
 import { toConsistencySettings } from "../live/consistency-options.ts";
 import { planProgramFaults } from "../live/draw-program-faults.ts";
+import { CallProbes } from "./call-probes.ts";
 import { mainProcess } from "./program-processes.ts";
-import { type Program, type ProgramRun, runProgram } from "./run-program.ts";
+import { describeError, type Program, type ProgramRun, runProgram } from "./run-program.ts";
 import { readSeedsOptions, type SeedsOptions } from "./seeds-options.ts";
 
 /** A failure of the program, with its seed and the smallest set of faults that reproduces it. */
@@ -63,51 +63,63 @@ export async function everySeedPasses(
   const { tables, seeds, faults, lag, calm, atMost, page, quiet } = readSeedsOptions(options);
   const warnings: string[] = [];
   const appliedFaults = new Set<ProgramFault>();
-  const paging = new PagingCoverage();
+  const probes = new CallProbes();
   const reliance = new TableReliance();
+  let processes: readonly string[] = [];
+  const runSeed = (seed: number, seedFaults: readonly ProgramFault[], timeLimit = atMost) =>
+    runProgram(program, {
+      seed,
+      tables,
+      settings: toConsistencySettings({ lag: findLag(seedFaults) ?? lag, calm }),
+      faults: seedFaults,
+      processes,
+      calm,
+      separatesRegions: faults === "strict",
+      keepCalls: true,
+      atMost: Math.min(atMost, timeLimit),
+    });
   const { summary, failure } = await searchSeeds<ProgramRun>({
     seeds,
-    async runOnce(seed, seedFaults, faultFreeRun) {
-      const run = await runProgram(program, {
-        seed,
-        tables,
-        settings: toConsistencySettings({ lag: findLag(seedFaults) ?? lag, calm }),
-        faults: seedFaults,
-        processes: faultFreeRun?.processes ?? [],
-        calm,
-        separatesRegions: faults === "strict",
-        keepCalls: true,
-        atMost,
-      });
+    async runOnce(seed, seedFaults) {
+      const run = await runSeed(seed, seedFaults);
       for (const fault of run.appliedFaults) appliedFaults.add(fault);
-      paging.add(run);
+      if (!quiet) probes.add(run);
       reliance.add(run.calls);
       return run;
     },
     planFaults(faultFreeRun) {
+      processes = faultFreeRun.processes;
       warnings.push(...describeUnfinishedWork(faultFreeRun));
       if (faults === "none") return () => [];
       if (typeof faults !== "string") {
-        validateProcessNames(faults, [mainProcess, ...faultFreeRun.processes]);
+        validateProcessNames(faults, [mainProcess, ...processes]);
         return () => faults;
       }
       const consistency = { calm, hasFixedLag: lag !== undefined };
       const clock = { program: mainProcess, startTime };
       const draw = planProgramFaults(faultFreeRun, { mode: faults, ...clock, ...consistency });
-      const { calls, processes } = faultFreeRun;
-      return addBackgroundFaults(draw, calls, { mode: faults, calm, processes });
+      return addBackgroundFaults(draw, faultFreeRun.calls, { mode: faults, calm, processes });
     },
   });
   if (failure !== undefined) throw createFailedSeed(failure, page);
   if (typeof faults !== "string") warnings.push(...describeUnusedFaults(faults, appliedFaults));
+  // Probes repeat the program's side effects, so they run only if their notices will be printed,
+  // and never in a test that specifies its exact faults.
+  let notices: readonly string[] = [];
+  if (!quiet) {
+    notices =
+      faults === "none" || typeof faults !== "string"
+        ? probes.describeSkipped()
+        : await probes.probe((probeFaults, timeLimit) => runSeed(0, probeFaults, timeLimit));
+  }
   // `quiet` does not hide warnings. If the program made no calls, the summary counts as a warning.
   const untested = [
-    paging.describeUntested(faults === "strict"),
     calm ? reliance.describeStates("omit calm") : undefined,
     reliance.describeRegions(faults === "strict"),
   ].filter((each) => each !== undefined);
   const lines = [
     ...(quiet && summary.calls > 0 ? [] : [describeSummary(summary)]),
+    ...notices,
     ...(quiet ? [] : untested.map((each) => `not tested: ${each}`)),
     ...warnings.map((each) => `warning: ${each}`),
   ];
@@ -160,10 +172,6 @@ function createFailedSeed(
   }
   return new FailedSeed(lines.join("\n"), error, seed, failure.faults, repeats);
 }
-
-/** Errors from another realm, as in Jest, are not instances of Error. */
-const describeError = (error: unknown): string =>
-  String((Object(error) as Partial<Error>).message ?? error);
 
 /** Returns no lines if the replay was exact. */
 function describeReplay({ seed, run, replay, repeats }: SeedFailure<ProgramRun>): string[] {

@@ -91,6 +91,12 @@ export interface ProgramRun extends SeedRun {
   readonly timers: readonly number[];
 }
 
+export class TimeLimitError extends Error {}
+
+/** Errors from another realm, as in Jest, are not instances of Error. */
+export const describeError = (error: unknown): string =>
+  String((Object(error) as Partial<Error>).message ?? error);
+
 export async function runProgram(program: Program, options: ProgramOptions): Promise<ProgramRun> {
   const { seed, settings, faults, calm = false, record = false, keepCalls = false } = options;
   const tableOptions = { calm, seed, separatesRegions: options.separatesRegions };
@@ -212,7 +218,7 @@ async function runToCompletion(
     if (isWaiting()) {
       idleTurns = 0;
       if (!region.advance(atMost + grace)) {
-        throw new Error(
+        throw new TimeLimitError(
           `the program did not finish within ${atMost / 1_000} s of simulated time; the option atMost raises this limit`,
         );
       }

@@ -39,7 +39,7 @@ export interface SeedsOptions {
   readonly atMost?: string;
   /** The path of the failure page, or false for none. Defaults to a file in `quorate-failures/`. */
   readonly page?: string | false;
-  /** Suppresses the line that a passing test prints. */
+  /** Suppresses the summary and notices of a passing test, and skips the extra runs of its probes. */
   readonly quiet?: boolean;
 }
 

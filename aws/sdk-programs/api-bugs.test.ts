@@ -39,7 +39,7 @@ for (const [name, { mode, fault, create }] of Object.entries(apiBugs)) {
   });
 }
 
-test.serial("a passing test names the scan whose paging it did not try", async (t) => {
+test.serial("a passing test names the scan that mishandles a short page", async (t) => {
   const { write } = process.stderr;
   let output = "";
   process.stderr.write = (text) => {
@@ -54,10 +54,7 @@ test.serial("a passing test names the scan whose paging it did not try", async (
     seeds: 2,
     quiet: false,
   });
-  t.regex(
-    output,
-    /\nquorate: not tested: paging of Scan books \(strict faults cut pages short\)\n$/,
-  );
+  t.regex(output, /\nquorate: notice: Scan books at .* mishandles a short page\n/);
 });
 
 const TableName = "books";

@@ -137,6 +137,7 @@ test.serial("quiet tests and tests with exact faults get no extra runs", async (
   for (const faults of ["none", []] as const) {
     const { notices, runs } = await pass(list(false), { faults });
     t.is(runs, 2);
+    t.like(await pass(correct["a retry"]!, { faults }), { notices: "", runs: 2 });
     t.regex(notices, /^quorate: not tested: paging of Query books at .*\n$/);
   }
 });

@@ -35,9 +35,11 @@ export class CallProbes {
     for (const call of tested) this.testedSites.add(toSiteKey(call));
   }
 
-  /** Returns the notices for a test that allows no probes. */
+  /** Lists the one-page reads of a test that specifies its exact faults, and so expects no cancellation. */
   describeSkipped(): string[] {
-    return this.listTargets().map((call) => describeUntested(call, "omit faults to probe it"));
+    return this.listTargets()
+      .filter(returnsPages)
+      .map((call) => describeUntested(call, "omit faults to probe it"));
   }
 
   /** Returns a notice for each call that was mishandled or could not be probed. */

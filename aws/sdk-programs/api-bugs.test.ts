@@ -53,6 +53,7 @@ test.serial("a passing test names the scan that mishandles a short page", async 
     ...options,
     seeds: 2,
     quiet: false,
+    probes: true,
   });
   t.regex(output, /\nquorate: notice: Scan books at .* mishandles a short page\n/);
 });

@@ -14,7 +14,9 @@ const read = { TableName, ConsistentRead: true };
 const defaults = { tables: [books], seeds: 1, page: false } as const;
 
 /** `notices` is the output after the summary line. */
-async function pass(program: Program, options: SeedsOptions = {}) {
+async function pass(program: Program, options: SeedsOptions = {}, script = "app.test.js") {
+  const { argv } = process;
+  process.argv = [process.execPath, script];
   const { write } = process.stderr;
   let output = "";
   let runs = 0;
@@ -30,6 +32,7 @@ async function pass(program: Program, options: SeedsOptions = {}) {
     const summary = await everySeedPasses(countRun, { ...defaults, ...options });
     return { summary, runs, notices: output.replace(/^.*? passed with [^\n]*\n/s, "") };
   } finally {
+    process.argv = argv;
     process.stderr.write = write;
   }
 }
@@ -170,3 +173,14 @@ test.serial("a probe finds its call in the process that wins a race", async (t) 
     Promise.all([..."abcde"].map((name) => world.process(name, compete)));
   t.like(await pass(race), { notices: "", runs: 4 });
 });
+
+test.serial(
+  "a test with AVA's assertions keeps passing, because probes are off by default",
+  async (t) => {
+    const program: Program = async (world) => {
+      t.is((await (await fill(world)).scan(read)).Count, 3);
+    };
+    t.regex((await pass(program, {}, process.argv[1])).notices, /not tested: paging.*probes: true/);
+    t.like(await pass(program, { probes: false }), { runs: 2 });
+  },
+);

@@ -35,11 +35,11 @@ export class CallProbes {
     for (const call of tested) this.testedSites.add(toSiteKey(call));
   }
 
-  /** Lists the one-page reads of a test that specifies its exact faults, and so expects no cancellation. */
-  describeSkipped(): string[] {
+  /** Lists the calls without probing them. A test that specifies its faults expects no cancellation. */
+  describeSkipped(hasExactFaults: boolean): string[] {
     return this.listTargets()
-      .filter(returnsPages)
-      .map((call) => describeUntested(call, "omit faults to probe it"));
+      .filter((call) => returnsPages(call) || !hasExactFaults)
+      .map((call) => describeUntested(call, "the option probes: true tries it"));
   }
 
   /** Returns a notice for each call that was mishandled or could not be probed. */

@@ -60,7 +60,8 @@ export async function everySeedPasses(
   requireSameCopy();
   if (typeof program !== "function")
     throw new TypeError("expected an async function as the first argument of everySeedPasses");
-  const { tables, seeds, faults, lag, calm, atMost, page, quiet } = readSeedsOptions(options);
+  const { tables, seeds, faults, lag, calm, atMost, page, quiet, hasExactFaults, runsProbes } =
+    readSeedsOptions(options);
   const warnings: string[] = [];
   const appliedFaults = new Set<ProgramFault>();
   const probes = new CallProbes();
@@ -83,7 +84,7 @@ export async function everySeedPasses(
     async runOnce(seed, seedFaults) {
       const run = await runSeed(seed, seedFaults);
       for (const fault of run.appliedFaults) appliedFaults.add(fault);
-      if (!quiet) probes.add(run);
+      if (runsProbes || !quiet) probes.add(run);
       reliance.add(run.calls);
       return run;
     },
@@ -103,15 +104,10 @@ export async function everySeedPasses(
   });
   if (failure !== undefined) throw createFailedSeed(failure, page);
   if (typeof faults !== "string") warnings.push(...describeUnusedFaults(faults, appliedFaults));
-  // Probes repeat the program's side effects, so they run only if their notices will be printed,
-  // and never in a test that specifies its exact faults.
   let notices: readonly string[] = [];
-  if (!quiet) {
-    notices =
-      faults === "none" || typeof faults !== "string"
-        ? probes.describeSkipped()
-        : await probes.probe((probeFaults, timeLimit) => runSeed(0, probeFaults, timeLimit));
-  }
+  if (runsProbes)
+    notices = await probes.probe((probeFaults, timeLimit) => runSeed(0, probeFaults, timeLimit));
+  else if (!quiet) notices = probes.describeSkipped(hasExactFaults);
   // `quiet` does not hide warnings. If the program made no calls, the summary counts as a warning.
   const untested = [
     calm ? reliance.describeStates("omit calm") : undefined,

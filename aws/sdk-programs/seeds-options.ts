@@ -39,9 +39,17 @@ export interface SeedsOptions {
   readonly atMost?: string;
   /** The path of the failure page, or false for none. Defaults to a file in `quorate-failures/`. */
   readonly page?: string | false;
-  /** Suppresses the summary and notices of a passing test, and skips the extra runs of its probes. */
+  /** Suppresses the summary and the list of what was not tested. */
   readonly quiet?: boolean;
+  /**
+   * After a pass, tries a short page or a canceled transaction on up to five calls. This is on by
+   * default, except with `quiet`, with `faults` of "none" or a list, and under AVA.
+   */
+  readonly probes?: boolean;
 }
+
+/** An assertion of AVA fails its test even if the error is caught, so a probe could change the verdict. */
+const isUnderAva = (): boolean => /[\\/]ava[\\/]lib[\\/]worker[\\/]/.test(process.argv[1] ?? "");
 
 const isSeed = (value: unknown): boolean => Number.isSafeInteger(value) && Number(value) >= 0;
 const duration: OptionRule = ['a duration such as "500ms"', (value) => typeof value === "string"];
@@ -64,6 +72,7 @@ const rules: Readonly<Record<keyof SeedsOptions, OptionRule>> = {
     (value) => value === false || (typeof value === "string" && value !== ""),
   ],
   quiet: booleanRule,
+  probes: booleanRule,
 };
 
 /** @throws RangeError that names the invalid option */
@@ -71,6 +80,7 @@ export function readSeedsOptions(options: SeedsOptions) {
   validateOptionValues("everySeedPasses", options, rules);
   const { tables = [], seeds = 100, faults = "random", lag, atMost = "1h" } = options;
   const { calm = false, page, quiet = false } = options;
+  const hasExactFaults = faults === "none" || typeof faults !== "string";
   if (typeof faults === "string" && !faultModes.includes(faults))
     throw new RangeError(`invalid faults "${faults}"${didYouMean(faults, faultModes)}`);
   return {
@@ -82,6 +92,8 @@ export function readSeedsOptions(options: SeedsOptions) {
     calm,
     page,
     quiet,
+    hasExactFaults,
+    runsProbes: options.probes ?? !(quiet || hasExactFaults || isUnderAva()),
   };
 }
 

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
-import { DynamoDBDocument } from "@aws-sdk/lib-dynamodb";
+import { DynamoDBDocument, paginateScan } from "@aws-sdk/lib-dynamodb";
 import { everySeedPasses } from "quorate/aws";
 import { table } from "./table.js";
 
@@ -24,8 +24,10 @@ const issuesTwoReceipts =
     await db.put({ TableName: "sales", Item: { id: "sale-1", amount: 10 } });
     await db.put({ TableName: "sales", Item: { id: "sale-2", amount: 20 } });
     await stream.drained();
-    const { Count } = await db.scan({ TableName: "receipts", ConsistentRead: true });
-    assert.equal(Count, 2);
+    let receipts = 0;
+    const pages = paginateScan({ client: db }, { TableName: "receipts", ConsistentRead: true });
+    for await (const page of pages) receipts += page.Count;
+    assert.equal(receipts, 2);
   };
 
 const randomId = () => crypto.randomUUID();

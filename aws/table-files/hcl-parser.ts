@@ -6,7 +6,7 @@
 import { createRequire } from "node:module";
 import { MessageChannel, receiveMessageOnPort, Worker } from "node:worker_threads";
 import { InputError, type JsonObject } from "../../scenarios/inputs/parsing.ts";
-import type { HclExpression, HclParser } from "../../scenarios/inputs/tables/hcl-expression.ts";
+import type { HclExpression, HclParser } from "../../scenarios/inputs/tables/hcl/hcl-expression.ts";
 
 const replySource = `
 const { Worker, workerData } = require("node:worker_threads");

@@ -40,7 +40,7 @@ function callParser(method, name, text) {
   return JSON.parse(reply.json);
 }
 
-/** @type {import("../../scenarios/inputs/tables/hcl-expression.ts").HclParser} */
+/** @type {import("../../scenarios/inputs/tables/hcl/hcl-expression.ts").HclParser} */
 export const hclParser = {
   parseFile: (name, text) => callParser("parse", name, text),
   parseExpression(text) {

@@ -1,7 +1,7 @@
 /** Parses the files of a Terraform module, and of the local modules that it calls. */
 
 import { asObject, InputError, type JsonObject, tryParseJson } from "../parsing.ts";
-import type { HclParser } from "./hcl-expression.ts";
+import type { HclParser } from "./hcl/hcl-expression.ts";
 import { describeUnreadScaling, describeUnreadStructure } from "./missing-values.ts";
 import { type Impact, type Note, noImpact, warnIgnored } from "./notes.ts";
 import type { TemplateBudget } from "./template-budget.ts";

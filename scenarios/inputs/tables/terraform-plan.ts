@@ -4,7 +4,7 @@
  */
 
 import { asObject, asObjectArray, type JsonObject } from "../parsing.ts";
-import { selectPath } from "./hcl-expression.ts";
+import { selectPath } from "./hcl/hcl-expression.ts";
 import type { Secrets } from "./secrets.ts";
 import { isOpaqueField, type TableResource } from "./table-resource.ts";
 import type { TemplateBudget } from "./template-budget.ts";

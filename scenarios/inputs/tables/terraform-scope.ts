@@ -1,7 +1,7 @@
 /** The instances of Terraform modules, and the state of their evaluation. */
 
 import type { JsonObject } from "../parsing.ts";
-import type { HclContext } from "./hcl-expression.ts";
+import type { HclContext } from "./hcl/hcl-expression.ts";
 import type { Note } from "./notes.ts";
 import type { Secrets } from "./secrets.ts";
 import type { UnsetVariables } from "./table-resource.ts";

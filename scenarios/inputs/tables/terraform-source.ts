@@ -1,7 +1,7 @@
 /** Extracts tables from Terraform source code, in HCL or in JSON syntax. */
 
 import { InputError, type JsonObject, tryParseJson } from "../parsing.ts";
-import { createCachedParser, type HclParser } from "./hcl-expression.ts";
+import { createCachedParser, type HclParser } from "./hcl/hcl-expression.ts";
 import { type Note, noImpact, noteIgnored } from "./notes.ts";
 import {
   isNumeric,

@@ -57,6 +57,11 @@ export interface ParseTableOptions {
    * they cannot be read. The path of its directory is relative to the table file.
    */
   readonly readLocalModule?: (path: string) => Readonly<Record<string, string>> | undefined;
+  /**
+   * Returns the text of the `.tfvars` files that Terraform loads only with `-var-file`, by relative
+   * path. Their values are not used, but a note names each file that would change the table.
+   */
+  readonly readVariableFiles?: () => Readonly<Record<string, string>>;
   /** Returns the text of a YAML or JSON file that a `serverless.yml` includes, by its relative path. */
   readonly readIncludedFile?: (path: string) => string;
   /** Lists the names of the files next to a `serverless.yml`, to find its `.env` files. */
@@ -72,6 +77,7 @@ const optionKeys: OptionKeys<ParseTableOptions> = {
   name: true,
   readModuleFiles: true,
   readLocalModule: true,
+  readVariableFiles: true,
   readIncludedFile: true,
   listFiles: true,
   parameters: true,
@@ -94,6 +100,7 @@ function readTables(
       hcl: hclParser,
       readModuleFiles,
       readLocalModule: options.readLocalModule,
+      readVariableFiles: options.readVariableFiles,
       readIncludedFile,
       listFiles: options.listFiles,
       parameters,

@@ -68,6 +68,18 @@ export function parseTableFile<Parsed>(
     }
   };
   const readIncludedFile = (path: string) => read(join(dirname(from), path));
+  const readVariableFiles = () => {
+    const paths = isSourceFile(from) ? listVariableFiles(resolve(directory, dirname(from))) : [];
+    return Object.fromEntries(
+      paths.flatMap((path) => {
+        try {
+          return [[path, readIncludedFile(path)]];
+        } catch {
+          return []; // An empty or encrypted file must not make the table fail.
+        }
+      }),
+    );
+  };
   const listFiles = () => {
     try {
       return readdirSync(resolve(directory, dirname(from)), { withFileTypes: true }).flatMap(
@@ -82,9 +94,41 @@ export function parseTableFile<Parsed>(
     name,
     readModuleFiles,
     readLocalModule,
+    readVariableFiles,
     readIncludedFile,
     listFiles,
   });
+}
+
+const maxSearchedDirectories = 500;
+
+/** Lists the `.tfvars` files in and below a module's directory that need `-var-file`. */
+function listVariableFiles(root: string): readonly string[] {
+  const paths: string[] = [];
+  const prefixes = [""];
+  for (const prefix of prefixes) {
+    const entries = listVisibleEntries(join(root, prefix));
+    // A directory with source code is another module, which has its own variables.
+    if (prefix && entries.some(({ name }) => isSourceFile(name))) continue;
+    for (const entry of entries) {
+      const path = prefix + entry.name;
+      if (entry.isDirectory()) {
+        if (prefixes.length < maxSearchedDirectories) prefixes.push(`${path}/`);
+      } else if (/\.tfvars(?:\.json)?$/.test(path) && (prefix || !isModuleFile(path)))
+        paths.push(path);
+    }
+  }
+  return paths.sort();
+}
+
+function listVisibleEntries(directory: string) {
+  try {
+    return readdirSync(directory, { withFileTypes: true }).filter(
+      ({ name }) => !/^\.|^node_modules$/.test(name),
+    );
+  } catch {
+    return [];
+  }
 }
 
 /** A "#" starts the table's name, unless it is part of the name of a file that exists. */

@@ -27,6 +27,7 @@ import {
 } from "./terraform-files.ts";
 import { createModuleAudit, evaluateConfiguration } from "./terraform-modules.ts";
 import { firstBlock, tableType } from "./terraform-resource.ts";
+import { catchInputError, createVariableFileAudit } from "./terraform-variable-files.ts";
 
 export interface TerraformSource {
   readonly hcl: HclParser;
@@ -35,6 +36,8 @@ export interface TerraformSource {
   readonly readModuleFiles?: (() => ModuleTexts) | undefined;
   /** Returns the files of a directory, by its relative path, or undefined if it cannot be read. */
   readonly readLocalModule?: ((path: string) => ModuleTexts | undefined) | undefined;
+  /** Returns the `.tfvars` files that Terraform does not load automatically, by relative path. */
+  readonly readVariableFiles?: (() => ModuleTexts) | undefined;
   readonly parameters?: ParameterValues | undefined;
 }
 
@@ -53,7 +56,14 @@ export const isHcl = (text: string): boolean =>
 export function findSourceTables(
   source: string | JsonObject,
   from: string,
-  { hcl, secrets, readModuleFiles, readLocalModule, parameters = {} }: TerraformSource,
+  {
+    hcl,
+    secrets,
+    readModuleFiles,
+    readLocalModule,
+    readVariableFiles,
+    parameters = {},
+  }: TerraformSource,
 ): readonly TableResource[] {
   const budget = createBudget(from, "terraform show -json PLAN");
   const { notes, parseFile, parseFiles, loadModule, findCallers, mentions } = createModuleLoader(
@@ -80,26 +90,30 @@ export function findSourceTables(
   const values = convertParameters(parameters, variables, from, hcl);
   const workspaceNames = [workspaceReference, "workspace"].filter((name) => !variables.has(name));
   const workspace = workspaceNames.map((name) => parameters[name]).find(Boolean);
-  const root = {
-    ...parsed,
-    assignments: [...parsed.assignments, ["--parameter", values] as const],
-  };
   const callers = typeof source === "string" ? findCallers(fileName, source) : [];
-  const { resources, emptyBlocks, unreadModules } = evaluateConfiguration({
-    context: {
-      budget,
-      parse: createCachedParser(hcl, budget),
-      secrets,
-      workspace,
-      loadModule,
-      callers,
-    },
-    source: { hasBlocks: true, parse: () => root },
-    path: ".",
-    prefix: "",
-    calls: [],
-    results: new Map(),
-  });
+  const context = {
+    budget,
+    parse: createCachedParser(hcl, budget),
+    secrets,
+    workspace,
+    loadModule,
+    callers,
+  };
+  const evaluateRoot = (given: JsonObject, changes: Partial<typeof context> = {}) => {
+    const root = {
+      ...parsed,
+      assignments: [...parsed.assignments, ["--parameter", given] as const],
+    };
+    return evaluateConfiguration({
+      context: { ...context, ...changes },
+      source: { hasBlocks: true, parse: () => root },
+      path: ".",
+      prefix: "",
+      calls: [],
+      results: new Map(),
+    });
+  };
+  const { resources, emptyBlocks, unreadModules } = evaluateRoot(values);
   const usesWorkspace =
     mentions(workspaceReference) || JSON.stringify(own).includes(workspaceReference);
   validateParameterNames(
@@ -134,12 +148,33 @@ export function findSourceTables(
     const list = ["The tables of modules are used only if selected: ", `#${name}`, "."] as const;
     return { ...noteIgnored(name, list.join(""), noImpact), list };
   });
-  return convertResources(resources, tables).map((table, position) => {
+  const converted = convertResources(resources, tables);
+  const results = converted.map((table, position) => {
     const resource = tables[position]!;
     const isSecondary = secondary.length > 0 && resource.prefix !== "";
     const moduleNotes = [...listModuleNotes(resource), ...(isSecondary ? [] : secondaryNotes)];
     return { ...table, isSecondary, notes: [...(table.notes ?? []), ...notes, ...moduleNotes] };
   });
+  // The other files share a second budget, so that they cannot make a valid table fail.
+  const trialBudget = { ...createBudget(from), addInstances: () => {} };
+  const trialSecrets: Secrets = new Set();
+  const trialLoader = createModuleLoader(hcl, trialBudget);
+  const listFileNotes = createVariableFileAudit(converted, {
+    files: Object.entries((variables.size > 0 && readVariableFiles?.()) || {}).map(
+      ([path, text]) => {
+        const content = catchInputError(() => trialLoader.parseFile(path, text));
+        return [path, content instanceof Error ? undefined : content];
+      },
+    ),
+    variables: new Map([...variables].filter(([name]) => !Object.hasOwn(values, name))),
+    secrets: trialSecrets,
+    evaluate: (given) =>
+      convertResources(
+        evaluateRoot({ ...given, ...values }, { budget: trialBudget, secrets: trialSecrets })
+          .resources,
+      ),
+  });
+  return results.map((table) => ({ ...table, notes: [...listFileNotes(table), ...table.notes] }));
 }
 
 /** Parses a constant in JSON or HCL syntax. Returns undefined for any other text. */

@@ -151,7 +151,7 @@ for (const [name, { shared, keys, flags, refusals = {} }] of Object.entries(feat
     for (const [command, read] of Object.entries(repeated)) {
       if (command in refusals) continue;
       t.true(read().includes(result.fingerprint), command);
-      t.is(/cannot sustain/.test(outputs[command]!.text), name !== "join", command);
+      t.is(/cannot sustain|cannot last/.test(outputs[command]!.text), name !== "join", command);
     }
     const replay = await file.run("replay run/config.json", "");
     t.true(replay.text.includes(result.fingerprint), replay.text);
@@ -167,6 +167,6 @@ for (const [name, { shared, keys, flags, refusals = {} }] of Object.entries(feat
     t.is(simulated.capacity?.isYes, result.capacity?.isYes);
     const { outcome, points } = await study(scenario, { seeds: 1 });
     t.is(points.length, result.cases.length * (name === "vary" ? 2 : 1));
-    t.is(/cannot sustain/.test(outcome.label), name !== "join", outcome.label);
+    t.is(/cannot sustain|cannot last/.test(outcome.label), name !== "join", outcome.label);
   });
 }

@@ -34,7 +34,7 @@ test("a table that lives on burst capacity gets the answer of my-table", async (
   t.regex(capacity.sentence, /^No\..*starting after 2\.5\d?\smin/);
   t.like(outcome, {
     tone: "degraded",
-    label: "The table cannot sustain this load",
+    label: "This load cannot last: table my-table needs 300 WCU and sustains 100",
     caseName: "dynamodb",
   });
   const { code, out } = await run("run a.yaml --seed 1 --system dynamodb --out run");
@@ -143,7 +143,12 @@ for (const split of [
   test(`burst capacity hides no overload with ${split}`, async (t) => {
     const { run, json } = withFile(t, overloaded + split);
     const { outcome, capacity } = await json("run a.yaml");
-    t.like(outcome, { tone: "degraded", label: "The table cannot sustain this load" });
+    t.is(outcome.tone, "degraded");
+    // Phases that all end have no final load, so they are no lasting overload.
+    const label = split.includes("until: 2s")
+      ? /^The table cannot sustain this load$/
+      : /^This load cannot last: table my-table needs 1[01] WCU and sustains 2$/;
+    t.regex(outcome.label, label);
     const scenario = await parseScenario(overloaded + split);
     t.deepEqual(simulate(scenario).capacity, capacity);
     t.like((await study(scenario, { seeds: 2 })).outcome, { tone: "degraded" });

@@ -33,8 +33,9 @@ export function forecastMetric(
   const { read, write, all } = countRequests(load, run);
   const getHarm = (source: Trajectory, values: readonly number[]) =>
     harmFactor * source.getValue(values, harmTime);
+  // The factor applies both to the waits and to the share of the entries that wait.
   const toLag = (queues: readonly Queue[], quantile: number) => () =>
-    1e6 * harmFactor * estimateLag(queues, harmTime, quantile);
+    1e6 * harmFactor * estimateLag(queues, harmTime, 1 - (1 - quantile) / harmFactor);
   const indexes = trajectory.indexes.map((totals) => ({ trajectory, totals, laggingShare: 1 }));
   const consumers = streams.map((each) => ({
     trajectory: each,

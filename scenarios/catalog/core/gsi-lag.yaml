@@ -38,7 +38,7 @@ controls:
 answer:
   outcome: >-
     GSI lag was {indexLagP50 of healthy GSI} (median, with assumed delays), and up to {indexLagMax of GSI leader crash} after the GSI's leader crashed.
-    A GSI with {indexWcu} WCU and a shortened queue throttled {throttledShare of underprovisioned GSI} of the table's requests
+    A GSI with {indexWcu} WCU and a shortened queue throttled {throttledShare of underprovisioned GSI} of the requests
   result: >-
     By {indexLagP50 of healthy GSI} when healthy (the median, with assumed delays), and by up to {indexLagMax of GSI leader crash}
     after its leader crashed.

@@ -94,6 +94,7 @@ const figures = {
   loss: () => "a loss",
   finding: () => "a finding",
   setting: () => "its value",
+  sustainedShare: () => "a share",
 };
 
 const listNumbers = (text: string): readonly string[] => text.match(/\d[\d,.]*\d|\d/g) ?? [];

@@ -45,5 +45,5 @@ export default {
     // The full tier installs these outside the project.
     ...["@automerge/automerge", "broadcast-channel", /^pouchdb/, "skiff"],
   ],
-  ignoreBinaries: ["initdb", "ip", "mysqld", "postgres", "redis-server"],
+  ignoreBinaries: ["initdb", "ip", "mysqld", "postgres", "redis-server", "terraform"],
 };

@@ -100,3 +100,15 @@ test("an unread .tfvars file is named only with the variables that change a sett
   t.regex(warn("units = { dev = 1 }", "var.units.dev"), /units=VALUE\.$/);
   t.regex(warn("write_units = = 7"), /live\.tfvars.*cannot be parsed/);
 });
+
+test("an error about a variable names the unread files that set it", async (t) => {
+  for (const source of [
+    `variable "size" {}\n${defineTable("var.size")}`,
+    `variable "size" { default = 0 }\n${defineTable("5\ncount = var.size")}`,
+  ]) {
+    const files = { "shop/env/prod.tfvars": "size = 1", "shop/env/other.tfvars": "unused = 1" };
+    const { code, err } = await setUp(t, { "shop/main.tf": source, ...files })(`plan ${workload}`);
+    t.is(code, 254);
+    t.regex(err, /the values in env\/prod\.tfvars were not read/);
+  }
+});

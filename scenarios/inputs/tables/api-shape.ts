@@ -60,7 +60,7 @@ export function parseTableDefinition(
   const note: AddNote = (each) => notes.push(each);
   const keys = parseKeySchema(shape.KeySchema);
   if (keys.partitionKey === undefined) {
-    rejectUnset(`${label}: the partition key`, unset?.key);
+    rejectUnset(`${label}: the partition key`, unset, "key");
     const types = quote(asObjectArray(shape.KeySchema).map(({ KeyType }) => KeyType));
     throw new InputError(
       `${label}: the table has no partition key: expected a KeySchema with a HASH key, found the key types ${types}`,
@@ -226,7 +226,7 @@ function parseCapacity(
       // Any capacity will do for a table that a flag switches to on-demand mode.
       const replacement = hasValue(units, kind) ? undefined : isSwitched ? 1 : flags[kind];
       if (!hasValue(units, kind) && replacement === undefined)
-        rejectUnset(`${label}: the provisioned capacity`, unset?.capacity);
+        rejectUnset(`${label}: the provisioned capacity`, unset, "capacity");
       limits[kind] = replacement ?? parseOptionalNumber(provisioned, name, label);
     }
     for (const { kind, min } of rules) limits[kind] ||= Number(min);
@@ -283,7 +283,7 @@ function parseIndex(
   const name = sanitizeName(index.IndexName) ?? `index-${position + 1}`;
   const label = `${context.label}, ${name}`;
   const { partitionKey, sortKey } = parseKeySchema(index.KeySchema);
-  if (partitionKey === undefined) rejectUnset(`${label}: the partition key`, context.unset?.key);
+  if (partitionKey === undefined) rejectUnset(`${label}: the partition key`, context.unset, "key");
   const rules = context.scaling.filter((rule) => hasName(index, rule.index));
   const bytes = parseOptionalNumber(index, "IndexSizeBytes", label);
   const itemCount = parseOptionalNumber(index, "ItemCount", label);

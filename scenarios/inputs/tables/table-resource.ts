@@ -24,7 +24,12 @@ export interface TableResource {
 }
 
 /** The Terraform variables without a value on which the required arguments depend. */
-export type UnsetVariables = Readonly<Record<"key" | "capacity", readonly string[]>>;
+export interface UnsetVariables extends Readonly<Record<"key" | "capacity", readonly string[]>> {
+  readonly unreadFiles?: UnreadFiles;
+}
+
+/** The path and content of each unread `.tfvars` file. The content is undefined if it cannot be parsed. */
+export type UnreadFiles = readonly (readonly [path: string, values: JsonObject | undefined])[];
 
 export const workspaceReference = "terraform.workspace";
 
@@ -32,18 +37,26 @@ export const workspaceReference = "terraform.workspace";
 export const describeArgument = (name: string, module: string): string => `${name} of ${module}`;
 
 /** Says where the variables and the arguments of modules can be set. */
-export function describeRemedy(names: readonly string[]): string {
+export function describeRemedy(names: readonly string[], unreadFiles: UnreadFiles = []): string {
   const isRoot = (name: string) => name.startsWith("var.") || name === workspaceReference;
   const places = [
     ...(names.some(isRoot) ? ["in terraform.tfvars next to this file or with --parameter"] : []),
     ...(names.every(isRoot) ? [] : ["in the module block"]),
   ];
-  return `${places.join(" or ")}, or pass the output of \`terraform show -json PLAN\``;
+  const paths = unreadFiles.flatMap(([path, values = {}]) =>
+    Object.keys(values).some((name) => names.includes(`var.${name}`)) ? path : [],
+  );
+  const unread = paths.length > 0 ? `; the values in ${paths.join(", ")} were not read` : "";
+  return `${places.join(" or ")}, or pass the output of \`terraform show -json PLAN\`${unread}`;
 }
 
 /** @throws InputError if there are any variables */
-export function rejectUnset(subject: string, variables: readonly string[] = []): void {
-  const names = [...new Set(variables)];
+export function rejectUnset(
+  subject: string,
+  unset: UnsetVariables | undefined,
+  part: "key" | "capacity",
+): void {
+  const names = [...new Set(unset?.[part])];
   if (names.length === 0) return;
   if (names.includes(workspaceReference)) {
     throw new InputError(
@@ -52,7 +65,7 @@ export function rejectUnset(subject: string, variables: readonly string[] = []):
   }
   const [verb, pronoun] = names.length === 1 ? ["has", "it"] : ["have", "each"];
   throw new InputError(
-    `${subject} depends on ${names.join(", ")}, which ${verb} no value: give ${pronoun} a value ${describeRemedy(names)}`,
+    `${subject} depends on ${names.join(", ")}, which ${verb} no value: give ${pronoun} a value ${describeRemedy(names, unset!.unreadFiles)}`,
   );
 }
 

@@ -4,7 +4,6 @@ import type { JsonObject } from "../parsing.ts";
 import type { HclContext } from "./hcl/hcl-expression.ts";
 import type { Note } from "./notes.ts";
 import type { Secrets } from "./secrets.ts";
-import type { UnsetVariables } from "./table-resource.ts";
 import { type Block, type LocalModule, resolveLocalSource } from "./terraform-files.ts";
 import { formatAddress } from "./terraform-resource.ts";
 
@@ -58,7 +57,7 @@ export interface Environment {
   readonly module: ModuleInstance;
   readonly bindings: JsonObject;
   readonly trace: Trace;
-  readonly unset: Readonly<Record<keyof UnsetVariables, string[]>>;
+  readonly unset: Readonly<Record<"key" | "capacity", string[]>>;
 }
 
 export const createEnvironment = (

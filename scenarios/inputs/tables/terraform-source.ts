@@ -121,6 +121,15 @@ export function findSourceTables(
     [...variables.keys(), ...(usesWorkspace ? workspaceNames : [])],
     from,
   );
+  // The other files share a second budget, so that they cannot make a valid table fail.
+  const trialBudget = { ...createBudget(from), addInstances: () => {} };
+  const trialLoader = createModuleLoader(hcl, trialBudget);
+  const unreadFiles = Object.entries((variables.size > 0 && readVariableFiles?.()) || {}).map(
+    ([path, text]) => {
+      const content = catchInputError(() => trialLoader.parseFile(path, text));
+      return [path, content instanceof Error ? undefined : content] as const;
+    },
+  );
   const isOwn = ({ file }: { readonly file: string }) => isOverride || file === ownName;
   const allTables = resources.filter(({ type }) => type === tableType);
   const tables = allTables.filter(isOwn);
@@ -130,7 +139,7 @@ export function findSourceTables(
     if (empty !== undefined) {
       const { address, variables } = empty;
       throw new InputError(
-        `${from}: ${address} has no instances with the current ${variables.join(", ")}: set ${variables.length === 1 ? "another value" : "other values"} ${describeRemedy(variables)}`,
+        `${from}: ${address} has no instances with the current ${variables.join(", ")}: set ${variables.length === 1 ? "another value" : "other values"} ${describeRemedy(variables, unreadFiles)}`,
       );
     }
     // The file of a called module is never suggested, because it lacks the caller's arguments.
@@ -155,17 +164,9 @@ export function findSourceTables(
     const moduleNotes = [...listModuleNotes(resource), ...(isSecondary ? [] : secondaryNotes)];
     return { ...table, isSecondary, notes: [...(table.notes ?? []), ...notes, ...moduleNotes] };
   });
-  // The other files share a second budget, so that they cannot make a valid table fail.
-  const trialBudget = { ...createBudget(from), addInstances: () => {} };
   const trialSecrets: Secrets = new Set();
-  const trialLoader = createModuleLoader(hcl, trialBudget);
   const listFileNotes = createVariableFileAudit(converted, {
-    files: Object.entries((variables.size > 0 && readVariableFiles?.()) || {}).map(
-      ([path, text]) => {
-        const content = catchInputError(() => trialLoader.parseFile(path, text));
-        return [path, content instanceof Error ? undefined : content];
-      },
-    ),
+    files: unreadFiles,
     variables: new Map([...variables].filter(([name]) => !Object.hasOwn(values, name))),
     secrets: trialSecrets,
     evaluate: (given) =>
@@ -174,7 +175,11 @@ export function findSourceTables(
           .resources,
       ),
   });
-  return results.map((table) => ({ ...table, notes: [...listFileNotes(table), ...table.notes] }));
+  return results.map((table) => ({
+    ...table,
+    ...(table.unset && { unset: { ...table.unset, unreadFiles } }),
+    notes: [...listFileNotes(table), ...table.notes],
+  }));
 }
 
 /** Parses a constant in JSON or HCL syntax. Returns undefined for any other text. */

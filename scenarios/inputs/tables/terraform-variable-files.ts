@@ -3,12 +3,11 @@
 import { InputError, type JsonObject } from "../parsing.ts";
 import { type Note, noImpact, warnIgnored } from "./notes.ts";
 import type { Secrets } from "./secrets.ts";
-import type { TableResource } from "./table-resource.ts";
+import type { TableResource, UnreadFiles } from "./table-resource.ts";
 import { isSensitive } from "./terraform-resource.ts";
 
 export interface VariableFiles {
-  /** The content of each file by its path. It is undefined if the file cannot be parsed. */
-  readonly files: readonly (readonly [path: string, values: JsonObject | undefined])[];
+  readonly files: UnreadFiles;
   /** The declarations of the variables that `--parameter` does not set. */
   readonly variables: ReadonlyMap<string, unknown>;
   /** The secrets that `evaluate` has read. */

@@ -103,6 +103,7 @@ export const propertyTests: Benchmark = {
         throughShrinking(scaled(40, effort)),
         0.5,
       ),
+      compareWithBaseline(`${runs} runs, against the baseline`, throughProperty(runs), 1.05),
       compareWithBaseline("the second start of one small run", throughOneRun, 0.85),
     ];
   },

@@ -52,7 +52,7 @@ export function summarizeMatrix(
     : missing > 0
       ? `the results lack ${countOf(missing, "run")}.`
       : `${required.length > 0 ? survival : ""}no check failed in ${countOf(runs.length, "run")}.${qualifySurvival(runs, columns.length > 1)}`;
-  const temporaryPasses = runs.flatMap(({ cell, evidence }) =>
+  const temporaryPasses = (verdict === "holds" ? runs : []).flatMap(({ cell, evidence }) =>
     (evidence?.unchecked ?? [])
       .filter(({ steadyState }) => steadyState)
       .map((each) => (columns.length > 1 ? { ...each, scope: `"${cell.column}"` } : each)),
@@ -186,12 +186,18 @@ function describeOutcome(
     ? "no fault was tried"
     : missing > 0 && `the results lack ${countOf(missing, "run")}`;
   const scope = missing > 0 ? " so far" : "";
+  // The symbol of the outcome must have its cause in the label.
+  const worse =
+    single?.row === healthyRow &&
+    getCellTone(single) !== "bad" &&
+    harmful.find((each) => each.isWorseThanParts === undefined && getCellTone(each) === "bad");
   const clauses = [
     single
-      ? `${single.row === healthyRow ? "even with" : `the worst single fault${scope} is the`} ${name(single)} (${single.summary})`
+      ? `${single.row === healthyRow ? "clients are affected even with" : `the worst single fault${scope} is the`} ${name(single)} (${single.summary})`
       : gap
         ? `the effect of faults is unknown, because ${gap}`
         : "no single fault that was tried affects the clients",
+    worse && `The worst single fault${scope} is the ${name(worse)} (${worse.summary})`,
     pairs[0] && `The worst pair${scope} is the ${name(pairs[0])} (${pairs[0].summary})`,
   ];
   const tones = [...cells.map(getCellTone), gap && "unknown"];

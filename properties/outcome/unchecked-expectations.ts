@@ -14,11 +14,14 @@ export const describeUnchecked = (unchecked: readonly UncheckedExpectation[] = [
   describeSkipped(unchecked.filter(({ steadyState }) => !steadyState)) +
   describeTemporaryPasses(unchecked.filter(({ steadyState }) => steadyState));
 
-/** Describes each metric once, by the limit and case that need the shortest run to fail. */
+/** Describes each metric once, by the case that needs the longest run, so that its duration breaks all. */
 function describeTemporaryPasses(limits: readonly UncheckedExpectation[]): string {
-  const byMetric = groupBy(limits.toSorted(compareExamples), (it) => it.steadyState!.metric);
+  const byMetric = groupBy(
+    limits.toSorted(compareExamples),
+    ({ steadyState: it }) => `${it!.metric} ${it!.duration === undefined}`,
+  );
   const examples = Array.from(byMetric.values(), (group) => {
-    const { label, reason, scope, steadyState } = group[0]!;
+    const { label, reason, scope, steadyState } = group.at(-1)!;
     const others = new Set(group.map((each) => each.scope)).size - 1;
     const place = scope ? ` for ${scope}${others > 0 ? ` (and ${others} more)` : ""}` : "";
     const { duration = 0 } = steadyState!;

@@ -30,7 +30,7 @@ for (const line of [
   "run a.yaml --seed 1 --quiet",
   "run a.yaml quorum-writes --seed 1 --jobs 1",
   "run a.yaml --seeds 2 --jobs 1",
-  "run a.yaml --vary workload.rate=5,30 --seeds 1 --jobs 1",
+  "run a.yaml --vary workload.rate=5,30,60 --seeds 1 --jobs 1",
   "compare a.yaml --seed 1",
   "compare a.yaml --seeds 2",
 ])
@@ -107,4 +107,15 @@ test("a stuck consumer is not the table's fault", async (t) => {
     t.regex(text, expected);
     t.notRegex(text, /not yet|cannot sustain|would throttle/i);
   }
+});
+
+test("a fault matrix states an overload, and also the fault that breaks a limit", async (t) => {
+  const run = (expect: object) =>
+    withFile(t, { ...gate, workload: { ...gate.workload, rate: 14 }, duration: "8s", expect })(
+      "run a.yaml --seed 1 --faults each --jobs 1",
+    );
+  t.regex((await run(gate.expect)).text, /verdict: holds.* was met, but cannot last: GSI by-day/);
+  const { text } = await run({ metrics: { requestsServed: { min: "99%" } } });
+  t.regex(text, /✖ Clients are affected even with no fault .* The worst single fault is the/);
+  t.notRegex(text, /was met/);
 });

@@ -105,6 +105,9 @@ const correct: Record<string, Program> = {
   "a rethrown cancellation": claim((error) => Promise.reject(error)),
   "a wrapped cancellation": claim((cause) => Promise.reject(new Error("busy", { cause }))),
   "a quoted cancellation": claim(({ message }) => Promise.reject(new Error(`busy: ${message}`))),
+  "a cancellation in a library's own field": claim((err) =>
+    Promise.reject(Object.assign(new Error("canceled"), { context: { err } })),
+  ),
   "an aggregated cancellation": claim((error) => Promise.reject(new AggregateError([error]))),
 };
 for (const [name, program] of Object.entries(correct)) {

@@ -12,6 +12,7 @@ import { escapeControls, truncate } from "../calls/value-text.ts";
 import { describeError, type ProgramRun, TimeLimitError } from "./run-program.ts";
 
 const maxProbes = 5;
+const maxWrapperDepth = 6;
 /** The time that a probe gets for its retries, in addition to twice the longest run. */
 const retryAllowanceMs = 60_000;
 
@@ -123,14 +124,16 @@ function createFault(target: CallRecord): CallFault {
 function carriesCancellation(error: unknown, { response }: CallRecord): boolean {
   const { message, Message = message } = asObject(response?.body);
   if (typeof Message !== "string") return false;
-  const errors = new Set([error]);
-  for (const each of errors) {
+  let values = [error];
+  // Libraries keep the original error in different places, such as `cause` or `context.err`.
+  for (let depth = 0; depth <= maxWrapperDepth; depth += 1) {
     // A wrapper may keep only the message. Its reason codes distinguish it from a failed condition.
-    if (describeError(each).includes(Message)) return true;
-    // `assert.rejects` keeps an unexpected error in `actual`.
-    const { cause, originalError, actual, errors: members } = Object(each);
-    for (const inner of [cause, originalError, actual, members].flat())
-      if (inner?.message !== undefined) errors.add(inner);
+    if (values.some((each) => typeof each === "string" && each.includes(Message))) return true;
+    values = [...new Set(values)].flatMap((each) =>
+      typeof each === "object" && each !== null && !ArrayBuffer.isView(each)
+        ? Object.values(Object.getOwnPropertyDescriptors(each)).map(({ value }) => value)
+        : [],
+    );
   }
   return false;
 }

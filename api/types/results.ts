@@ -75,6 +75,7 @@ export type { LatencyMetricName } from "../../properties/results/metric-records/
 export type {
   MetricRecord,
   MetricUnit,
+  OverloadEffect,
 } from "../../properties/results/metric-records/metric-record.ts";
 export type {
   ByMetric,

@@ -60,6 +60,8 @@ export interface SampleFinding {
   readonly amount?: SampleMeasure;
   /** The lowest amount is the worst. */
   readonly isShortfall?: true;
+  /** For an overload, the share of the demand that exceeds the supply. It ranks the runs. */
+  readonly excessShare?: number;
   /** The metric that shows the finding. */
   readonly metric?: string;
   /** The settings of an assumed delay that decides the amount. */

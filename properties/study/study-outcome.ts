@@ -12,8 +12,8 @@ import { formatPointName, isOnlyLatency, isSameFinding } from "./study-wording.t
 export const toneOrder = ["bad", "unknown", "degraded", "good"];
 const topicOrder = Object.keys(topicNames);
 
-export const getSeverity = ({ amount, isShortfall }: SampleFinding): number =>
-  (amount?.value ?? 0) * (isShortfall ? -1 : 1);
+export const getSeverity = ({ amount, isShortfall, excessShare = 0 }: SampleFinding): number =>
+  (amount?.value ?? excessShare) * (isShortfall ? -1 : 1);
 
 /** Among findings that are equally serious, those that the scenario asks about come first. */
 export function rankFindings(keyMetrics: readonly string[] = []) {

@@ -119,3 +119,16 @@ test("a fault matrix states an overload, and also the fault that breaks a limit"
   t.regex(text, /✖ Clients are affected even with no fault .* The worst single fault is the/);
   t.notRegex(text, /was met/);
 });
+
+test("the worst case of a study is its largest overload", async (t) => {
+  const file = {
+    table: { wcu: 100, function: "batch=1" },
+    workload: { writes: 1 },
+    duration: "1s",
+  };
+  const { text } = await withFile(
+    t,
+    file,
+  )("run a.yaml --vary workload.rate=5,7,6 --seeds 1 --jobs 1");
+  t.regex(text, /cannot keep up.*Worst case: workload.rate=7/);
+});

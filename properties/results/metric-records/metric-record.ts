@@ -7,6 +7,7 @@ import type { TableFeature } from "./metric-scope.ts";
 /** "count" is a whole number. A "number" is in the unit that the metric's label gives. */
 export type MetricUnit = "time" | "share" | "count" | "number" | "dollars";
 
+/** What a lasting overload causes. "throttling" is that of reads or of writes. */
 export type OverloadEffect =
   | "throttling"
   | "read-throttling"

@@ -109,6 +109,15 @@ test("a stuck consumer is not the table's fault", async (t) => {
   }
 });
 
+test("a consumer that gets stuck in a finite job is not the table's fault either", async (t) => {
+  const run = withFile(t, {
+    table: { function: "fails-on=key-1" },
+    workload: { rate: "10/s:2s", writes: 1, keys: 2 },
+  });
+  t.regex((await run("run a.yaml --seed 1")).text, /outcome: ▲ The stream consumer cannot/);
+  t.notRegex((await run("compare a.yaml --seed 1")).text, /not yet/i);
+});
+
 test("a fault matrix states an overload, and also the fault that breaks a limit", async (t) => {
   const run = (expect: object) =>
     withFile(t, { ...gate, workload: { ...gate.workload, rate: 14 }, duration: "8s", expect })(

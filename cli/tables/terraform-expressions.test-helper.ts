@@ -134,5 +134,7 @@ export function evaluateWithTerraform(
     input: `jsonencode([${expressions.map((_, at) => `local.r${at}`)}])`,
     encoding: "utf8",
   });
-  return JSON.parse(JSON.parse(output), (_, value) => (value === 0 ? 0 : value));
+  // Some versions print warnings before the result.
+  const result = output.trimEnd().split("\n").at(-1)!;
+  return JSON.parse(JSON.parse(result), (_, value) => (value === 0 ? 0 : value));
 }

@@ -34,7 +34,8 @@ const equalToFive = [
   'lookup(var.units, "b", "5")',
   'merge({ "é" = 1, (local.stage) = 500, dev = 5 }).dev',
   `try("x\${var.no_text}", 5)`,
-  "element([500, 5], -1)",
+  // Terraform 1.11 panics on a negative index into a tuple.
+  "element(tolist([500, 5]), -1)",
   "try([for v in [] : v if v != local.m.c], 5)",
   'try(true ? "a" : [], 5)',
   "try(contains([1], var.no_number), 5)",

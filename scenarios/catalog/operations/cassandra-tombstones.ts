@@ -49,6 +49,7 @@ const createSystem = (changes: Partial<Config> = {}) =>
 
 /**
  * At most 50 jobs are live at a time, but each query also scans the tombstones of all earlier jobs.
+ * On Cassandra 5.0.9, 44 and 45 queries failed with the queue in one partition, and none with an index.
  */
 export default catalogScenario({
   name: "cassandra-tombstones",
@@ -71,7 +72,7 @@ export default catalogScenario({
     cause: [
       about(
         "tombstones kept for two seconds",
-        "A query scans the tombstone of every deleted job until Cassandra purges it, and is aborted if it scans too many.",
+        "A query of one wide partition is aborted if it scans too many tombstones. The model's index stands in for that partition.",
       ),
     ],
   },

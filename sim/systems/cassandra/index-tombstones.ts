@@ -1,7 +1,8 @@
 /**
- * Secondary index tombstones. When a row's indexed value changes, the old value keeps a tombstone
- * for `gc_grace_seconds`. A query for that value scans them all and fails if there are too many
- * (`TombstoneOverwhelmingException`).
+ * The tombstones of a wide partition. The model has no clustering keys, so the rows of one indexed
+ * value stand in for the partition. A row that loses the value leaves a tombstone for
+ * `gc_grace_seconds`. A query scans them all and fails if there are too many
+ * (`TombstoneOverwhelmingException`). Index queries of Cassandra 5.0.9 did not fail in this way.
  */
 
 import { getCachedRingPosition } from "../../parts/replication/hash-ring.ts";

@@ -299,7 +299,7 @@ export const settings = {
     default: 100_000,
     min: 1,
     meaning:
-      "tombstone_failure_threshold: a query fails if it scans more than this many tombstones on one node.",
+      "tombstone_failure_threshold: a query fails if it scans more than this many tombstones on one node. An index stands in for one wide partition; real index queries did not fail.",
     source: "cassandra.yaml",
   }),
   compactionInterval: duration({

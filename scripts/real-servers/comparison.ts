@@ -1,61 +1,120 @@
 /** Compares the trials of real servers with runs of the model. */
 
+import type { SimulationResult } from "../../properties/results/run-result.ts";
+import { applySetupRule } from "../../scenarios/engine/overrides/setup-rule.ts";
+import { runScenario } from "../../scenarios/engine/run.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
-import { simulate } from "../../scenarios/engine/testing/simulate.ts";
-import type { TrialResult } from "./measurements.ts";
-
-export type Outcome = Pick<TrialResult, "outageSeconds" | "failed" | "lost">;
+import type { System } from "../../sim/kernel/system.ts";
+import type { FileCase } from "./file-cases.ts";
+import { findFirstFaultTime, getQuantile, type Summary, summarizeRequests } from "./summary.ts";
 
 export const modelSeeds = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 
-export function simulateTrial(scenario: Scenario, caseIndex: number, seed: number): Outcome {
-  const cases = [scenario.cases[caseIndex]!];
-  const { facts, measures } = simulate({ ...scenario, cases }, { seed }).cases[0]!;
-  const { requests, writes } = facts!;
+/** @param scenario has one case */
+export function simulateTrial(scenario: Scenario, seed: number): Summary {
+  const chosen = scenario.cases[0]!;
+  const system = chosen.system as System & { readonly checks: { readonly timing: unknown } };
+  // Cassandra's metrics need only the history, and its checks would double the time.
+  const skipsChecks = system.name === "cassandra";
+  const checks = { invariants: [], timing: system.checks.timing };
+  const cases = [skipsChecks ? { ...chosen, expect: [], system: { ...system, checks } } : chosen];
+  let summary: Summary = {};
+  const { recording } = runScenario(applySetupRule({ ...scenario, cases }, {}), {
+    seed,
+    mode: "fast",
+    record: false,
+    onMeasured({ history }) {
+      summary = summarizeRequests(history, findFirstFaultTime(scenario.faults));
+    },
+  });
+  if (skipsChecks) return summary;
+  const { facts, measures } = (recording.result as SimulationResult).cases[0]!;
   return {
-    outageSeconds: measures.longestOutage!.value / 1_000,
-    failed: requests!.total - requests!.served,
-    lost: writes.losses.reduce((sum, { count }) => sum + count, 0),
+    outageSeconds: (measures.longestOutage?.value ?? 0) / 1_000,
+    lost: facts!.writes.losses.reduce((sum, { count }) => sum + count, 0),
+    ...summary,
   };
 }
 
-function summarize(outcomes: readonly Outcome[], field: keyof Outcome) {
-  const values = outcomes.map((outcome) => outcome[field]).sort((one, other) => one - other);
-  return { min: values[0]!, median: values[values.length >> 1]!, max: values.at(-1)! };
+/** A workload of 100 requests per second or more varies less, so it gets only three seeds. */
+export function simulateTrials(fileCase: FileCase): readonly Summary[] {
+  const { arrivals } = fileCase.scenario.workload!;
+  const isBusy = !fileCase.isFailover && arrivals.kind === "open" && arrivals.perSecond >= 100;
+  return modelSeeds
+    .slice(0, isBusy ? 3 : undefined)
+    .map((seed) => simulateTrial(fileCase.scenario, seed));
 }
 
-const getTolerance = (seconds: number): number => Math.max(0.25 * seconds, 0.5);
+/**
+ * The compared metrics. The model's median must be within 25% of the real range, or within the
+ * given amount. With "any", it must only agree with one real trial on whether the count is zero.
+ */
+export type Tolerances = Readonly<Record<string, number | "any">>;
 
-/** If the real trials disagree on whether writes failed or were lost, the model may side with either. */
-export function listDisagreements(real: readonly Outcome[], model: readonly Outcome[]): string[] {
-  const { min, max } = summarize(real, "outageSeconds");
-  const { median } = summarize(model, "outageSeconds");
-  const isNear = median >= min - getTolerance(min) && median <= max + getTolerance(max);
-  const counts = (["failed", "lost"] as const).filter((field) =>
-    real.every((trial) => trial[field] > 0 !== summarize(model, field).median > 0),
-  );
-  return [...(isNear ? [] : ["outage"]), ...counts.map((field) => `${field} writes`)];
-}
+export const failoverTolerances: Tolerances = { outageSeconds: 0.5, failed: "any", lost: "any" };
 
-export const comparisonHeadings = [
-  "Trials",
-  "Real outage (s)",
-  "Simulated median and range (s)",
-  "Failed writes, real / simulated",
-  "Lost writes, real / simulated",
-];
+const slack = { requests: 3, seconds: 0.5, latencyMs: 20 };
 
-export function formatComparison(real: readonly Outcome[], model: readonly Outcome[]): string[] {
-  const formatRange = (outcomes: readonly Outcome[], field: keyof Outcome, digits = 0): string => {
-    const { min, max } = summarize(outcomes, field);
-    return [...new Set([min.toFixed(digits), max.toFixed(digits)])].join(" to ");
-  };
-  const median = summarize(model, "outageSeconds").median.toFixed(1);
-  return [
-    String(real.length),
-    formatRange(real, "outageSeconds", 1),
-    `${median} (${formatRange(model, "outageSeconds", 1)})`,
-    `${formatRange(real, "failed")} / ${formatRange(model, "failed")}`,
-    `${formatRange(real, "lost")} / ${formatRange(model, "lost")}`,
+export function chooseTolerances(fileCase: FileCase, real: readonly Summary[]): Tolerances {
+  if (fileCase.isFailover) return failoverTolerances;
+  const allow = (amount: number, metrics: readonly string[]) =>
+    Object.fromEntries(metrics.map((metric) => [metric, amount]));
+  const zoneMetrics = Object.keys(real[0]!).filter((metric) => metric.includes("."));
+  const hasPrimary = fileCase.leader !== undefined;
+  const counts = hasPrimary ? [...zoneMetrics, "lost"] : ["timeouts", "unavailable"];
+  // The times of a few scattered failures are mostly chance.
+  const times = [
+    ...(getMedian(real, "failed") >= 20 ? ["firstFailure", "lastFailure"] : []),
+    ...(getMedian(real, "unavailable") >= 20 ? ["firstUnavailable"] : []),
   ];
+  return {
+    ...allow(slack.requests, ["failed", ...counts, "staleReads"]),
+    ...allow(slack.seconds, times),
+    ...allow(slack.latencyMs, listComparedLatencies(fileCase)),
+  };
+}
+
+/** Unless the network decides a latency, it depends on the machine that ran the servers. */
+function listComparedLatencies({ scenario: { faults }, file }: FileCase): readonly string[] {
+  if (faults.some(({ kind }) => kind === "packet-loss")) return ["readP99", "writeP99"];
+  const hasDelays =
+    faults.some(({ kind }) => kind === "slow-link") || "roundTrip" in (file.topology ?? {});
+  return hasDelays ? ["readP50", "readP99", "writeP50"] : [];
+}
+
+const listValues = (trials: readonly Summary[], metric: string): number[] =>
+  trials.filter((trial) => metric in trial).map((trial) => trial[metric] ?? 0);
+
+const getMedian = (trials: readonly Summary[], metric: string): number =>
+  getQuantile(listValues(trials, metric), 0.5) ?? 0;
+
+/** Returns the metrics that the real trials recorded and that are outside their tolerance. */
+export function listDisagreements(
+  real: readonly Summary[],
+  model: readonly Summary[],
+  tolerances: Tolerances,
+): string[] {
+  return Object.keys(tolerances).filter((metric) => {
+    const [values, median] = [listValues(real, metric), getMedian(model, metric)];
+    const amount = tolerances[metric]!;
+    if (values.length === 0) return false;
+    if (amount === "any") return values.every((value) => value > 0 !== median > 0);
+    const [min, max] = [Math.min(...values), Math.max(...values)];
+    return median < min - Math.max(min / 4, amount) || median > max + Math.max(max / 4, amount);
+  });
+}
+
+const formatValue = (value: number, metric: string): string =>
+  metric === "outageSeconds" ? value.toFixed(1) : String(value);
+
+export function formatRange(trials: readonly Summary[], metric: string): string {
+  const values = trials.flatMap((trial) => trial[metric] ?? []);
+  if (values.length === 0) return "–";
+  const ends = [Math.min(...values), Math.max(...values)].map((end) => formatValue(end, metric));
+  return [...new Set(ends)].join(" to ");
+}
+
+export function formatMedian(trials: readonly Summary[], metric: string): string {
+  const range = formatRange(trials, metric);
+  return range === "–" ? range : `${formatValue(getMedian(trials, metric), metric)} (${range})`;
 }

@@ -23,7 +23,7 @@ export class FaultInjector {
    * @param primary the last known primary
    * @throws if the fault did not take effect
    */
-  async apply(fault: FaultPlan, end: Promise<void>, primary: string): Promise<void> {
+  async apply(fault: FaultPlan, end: Promise<void>, primary?: string): Promise<void> {
     const { action, targets } = fault;
     const servers = this.servers.filter(({ host }) => targets.includes(host.name));
     this.active.add(fault);
@@ -46,7 +46,7 @@ export class FaultInjector {
     }
   }
 
-  private async beginAction(fault: FaultPlan, server: ServerProcess, primary: string) {
+  private async beginAction(fault: FaultPlan, server: ServerProcess, primary?: string) {
     const { action } = fault;
     const { host, program } = server;
     // An overlapping fault may have stopped the server already.

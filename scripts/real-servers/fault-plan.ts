@@ -40,7 +40,7 @@ export function planFault(
   };
   const findZone = (place: string): readonly string[] => {
     const isLeaderZone = place === "leader-zone";
-    const zone = isLeaderZone ? machines.find(({ name }) => name === servers[0])!.zone : place;
+    const zone = isLeaderZone ? machines.find(({ name }) => name === servers[0])?.zone : place;
     return select((machine) => machine.zone === zone);
   };
   /** A machine that one group names is in no other group's zone. */
@@ -63,7 +63,7 @@ export function planFault(
     groups.flatMap((group) => block(groups.filter((other) => other !== group).flat(), group));
   const act = (action: NonNullable<FaultPlan["action"]>, place: string): FaultPlan => {
     const targets = resolve([[place]])[0]!;
-    if (targets.includes(select(({ kind }) => kind === "client")[0]!))
+    if (select(({ kind }) => kind === "client").some((name) => targets.includes(name)))
       reject("the client cannot be stopped");
     // The partition keeps the kernel from resetting the dead processes' connections.
     const others = all.filter((name) => !targets.includes(name));

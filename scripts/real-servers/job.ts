@@ -1,22 +1,27 @@
-/** Runs one trial in a network of its own, and always removes it. */
+/** Runs trials on clusters that each have a network of their own. */
 
-import { spawn } from "node:child_process";
+import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, delimiter, join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
-import type { Measurement, TrialResult } from "./measurements.ts";
+import type { Measurement } from "./measurements.ts";
 import { createNetwork, Host, type NetworkLayout, removeNetwork } from "./network.ts";
 import type { TrialPlan } from "./plan.ts";
+import type { Summary } from "./summary.ts";
 
-export interface JobOptions {
-  /** Each job keeps its logs in a new folder here. Without it, the logs are removed. */
+interface JobOptions {
+  /** Each cluster keeps its logs in a new folder here. Without it, the logs are removed. */
   readonly logs: string | undefined;
   readonly signal: AbortSignal;
 }
 
-type JobResult = Pick<Measurement, "versions"> & { readonly trial: TrialResult };
+type JobResult = Pick<Measurement, "versions"> & {
+  readonly trial: Summary;
+  readonly isReusable: boolean;
+};
 
 export type WorkerReport = JobResult | { readonly problem: string };
 
@@ -34,15 +39,69 @@ export function toServerPath(path = ""): string {
   ].join(delimiter);
 }
 
-export async function runJob(plan: TrialPlan, { logs, signal }: JobOptions): Promise<JobResult> {
-  const directory = mkdtempSync(join(tmpdir(), `quorate-${plan.system}-`));
-  const prefix = basename(directory);
-  const layout: NetworkLayout = {
-    prefix,
-    hostNames: plan.machines.map(({ name }) => name),
-    logDirectory: join(logs ?? directory, prefix),
-  };
-  try {
+/** Plans with the same key can run on the same cluster. */
+const getClusterKey = ({ system, machines, settings }: TrialPlan): string =>
+  JSON.stringify([system, machines, settings]);
+
+/** Runs one trial at a time, and keeps a reusable cluster until `close` or a trial of another one. */
+export class Job {
+  private readonly options: JobOptions;
+  private cluster: { key: string; directory: string; layout: NetworkLayout } | undefined;
+  private worker: ChildProcess | undefined;
+
+  constructor(options: JobOptions) {
+    this.options = options;
+  }
+
+  hasClusterFor(plan: TrialPlan): boolean {
+    return this.worker?.connected === true && this.cluster?.key === getClusterKey(plan);
+  }
+
+  async run(plan: TrialPlan): Promise<JobResult> {
+    let isReusable = false;
+    try {
+      if (this.hasClusterFor(plan)) this.worker!.send(plan);
+      else await this.startCluster(plan);
+      const report = await this.receiveReport(plan.durationMs + 400_000);
+      if ("problem" in report) throw new Error(`the trial was discarded: ${report.problem}`);
+      isReusable = report.isReusable;
+      return report;
+    } finally {
+      if (!isReusable) await this.close();
+    }
+  }
+
+  async close(): Promise<void> {
+    const { cluster, worker } = this;
+    [this.cluster, this.worker] = [undefined, undefined];
+    worker?.kill("SIGKILL");
+    if (cluster === undefined) return;
+    await removeNetwork(cluster.layout);
+    rmSync(cluster.directory, { recursive: true, force: true });
+  }
+
+  private async receiveReport(limitMs: number): Promise<WorkerReport> {
+    this.options.signal.throwIfAborted();
+    const listeners = new AbortController();
+    const { signal } = listeners;
+    return Promise.race([
+      once(this.worker!, "message", { signal }).then(([report]) => report),
+      once(this.worker!, "exit", { signal }).then(() => ({ problem: "its process failed" })),
+      once(this.options.signal, "abort", { signal }).then(() => ({ problem: "interrupted" })),
+      sleep(limitMs, { problem: `it did not finish within ${limitMs / 1_000} s` }, { signal }),
+    ]).finally(() => listeners.abort());
+  }
+
+  private async startCluster(plan: TrialPlan): Promise<void> {
+    await this.close();
+    const directory = mkdtempSync(join(tmpdir(), `quorate-${plan.system}-`));
+    const prefix = basename(directory);
+    const layout: NetworkLayout = {
+      prefix,
+      hostNames: plan.machines.map(({ name }) => name),
+      logDirectory: join(this.options.logs ?? directory, prefix),
+    };
+    this.cluster = { key: getClusterKey(plan), directory, layout };
     // PostgreSQL runs as another user.
     chmodSync(directory, 0o755);
     mkdirSync(layout.logDirectory, { recursive: true });
@@ -54,7 +113,7 @@ export async function runJob(plan: TrialPlan, { logs, signal }: JobOptions): Pro
       script,
       JSON.stringify({ plan, layout }),
     ];
-    const worker = spawn(
+    this.worker = spawn(
       "ip",
       ["netns", "exec", new Host(layout, layout.hostNames[0]!).namespace, ...command],
       {
@@ -62,16 +121,5 @@ export async function runJob(plan: TrialPlan, { logs, signal }: JobOptions): Pro
         stdio: ["ignore", "inherit", "inherit", "ipc"],
       },
     );
-    let result: WorkerReport | undefined;
-    worker.on("message", (message: WorkerReport) => {
-      result = message;
-    });
-    await once(worker, "exit", { signal });
-    if (result === undefined) throw new Error("the trial failed and was discarded");
-    if ("problem" in result) throw new Error(`the trial was discarded: ${result.problem}`);
-    return result;
-  } finally {
-    await removeNetwork(layout);
-    rmSync(directory, { recursive: true, force: true });
   }
 }

@@ -1,42 +1,43 @@
-/** The file of recorded measurements, with one row for each case. */
+/** The files of recorded measurements, with one row for each case. */
 
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 import { isDeepStrictEqual } from "node:util";
 import type { Shorthand } from "./configurations.ts";
+import type { FileCase } from "./file-cases.ts";
+import type { Summary } from "./summary.ts";
 
-export interface TrialResult {
-  readonly outageSeconds: number;
-  readonly sent: number;
-  /** Writes that failed after the client's own retries. */
-  readonly failed: number;
-  /** Acknowledged writes that were missing at the end. */
-  readonly lost: number;
-  /** Of the writes that were acknowledged after the start of the fault. */
-  readonly latencyMs: { readonly p50: number; readonly p99: number; readonly max: number };
-  readonly hasNewPrimary: boolean;
-  /** The machine's one-minute load average at the end of the workload. */
-  readonly loadAverage: number;
-}
+export type MeasurementKey = Shorthand | Pick<FileCase, "file" | "caseIndex">;
 
-/** One case of a scenario file. */
-export interface FileCase {
-  readonly file: object;
-  readonly caseIndex: number;
-}
-
-export type Measurement = (Shorthand | FileCase) & {
+export type Measurement = MeasurementKey & {
+  /** The name of the file, without its folder and extension. */
+  readonly name?: string;
   readonly versions: Readonly<Record<string, string>>;
-  readonly trials: readonly TrialResult[];
+  readonly trials: readonly Summary[];
 };
 
-/** Adds the trials to their row. They replace the trials of other versions of the servers. */
-export function recordMeasurement(path: string, added: Measurement): void {
-  const rows: Measurement[] = existsSync(path) ? JSON.parse(readFileSync(path, "utf8")) : [];
-  const getKey = ({ versions: _, trials: __, ...key }: Measurement) => key;
-  const index = rows.findIndex((row) => isDeepStrictEqual(getKey(row), getKey(added)));
+const toPath = (name: string): string =>
+  fileURLToPath(new URL(`../../scenarios/validation/real-servers/${name}`, import.meta.url));
+
+export const failoverPath = toPath("measurements.json");
+export const availabilityPath = toPath("availability.json");
+
+export const readMeasurements = (path: string): Measurement[] =>
+  existsSync(path) ? JSON.parse(readFileSync(path, "utf8")) : [];
+
+const listKeyFields = (key: MeasurementKey) =>
+  "file" in key ? [key.file, key.caseIndex] : [key.system, key.settings, key.fault];
+
+export const isSameCase = (one: MeasurementKey, other: MeasurementKey): boolean =>
+  isDeepStrictEqual(listKeyFields(one), listKeyFields(other));
+
+/** Adds the trials to their row. They always replace the trials of other versions of the servers. */
+export function recordMeasurement(path: string, added: Measurement, replaces = false): void {
+  const rows = readMeasurements(path);
+  const index = rows.findIndex((row) => isSameCase(row, added));
   const row = rows[index];
   if (row === undefined) rows.push(added);
-  else if (!isDeepStrictEqual(row.versions, added.versions)) rows[index] = added;
+  else if (replaces || !isDeepStrictEqual(row.versions, added.versions)) rows[index] = added;
   else rows[index] = { ...row, trials: [...row.trials, ...added.trials] };
   writeFileSync(path, `[\n${rows.map(formatRow).join(",\n")}\n]\n`);
 }

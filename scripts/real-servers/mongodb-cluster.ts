@@ -1,20 +1,20 @@
 /** A MongoDB replica set and the official driver with its default settings. */
 
 import { createRequire } from "node:module";
-import type { MongoClient } from "mongodb";
 import {
   type RealMember,
   type RealReplicaSet,
   withReplicaSet,
 } from "../../scenarios/validation/mongodb/real-replica-set.test-helper.ts";
 import {
-  type DatabaseClient,
   type LogEvent,
   type RoleReport,
   roleTimeoutMs,
   type ServerProcess,
   type WithCluster,
 } from "./cluster.ts";
+import { Gateways, nodeGatewayCommand } from "./gateway.ts";
+import { getCollection } from "./mongodb-client.ts";
 import type { Host } from "./network.ts";
 
 const getName = (member: RealMember): string => (member.host as Host).name;
@@ -26,13 +26,25 @@ export const withMongodbCluster: WithCluster = (plan, hosts, log, use) => {
     use({
       versions: { mongodb: set.version, driver },
       servers: set.members.map(createServer),
-      async waitUntilHealthy() {
-        const { primary, secondaries } = await set.waitUntilHealthy();
-        return [primary, ...secondaries].map(getName);
+      primary: {
+        async waitUntilHealthy() {
+          const { primary, secondaries } = await set.waitUntilHealthy();
+          return [primary, ...secondaries].map(getName);
+        },
+        waitForPrimary: async () => getName((await set.waitUntilHealthy()).primary),
+        findRoles: () => findRoles(set, log),
+        async readWriteIds() {
+          const documents = await getCollection(await set.connect())
+            .find()
+            .toArray();
+          return documents.flatMap(({ ids }) => ids);
+        },
       },
-      waitForPrimary: async () => getName((await set.waitUntilHealthy()).primary),
-      findRoles: () => findRoles(set, log),
-      connect: () => connect(set, plan.writeLevel, log),
+      async connect() {
+        await createCollection(set);
+        const url = `mongodb://${set.members.map(({ address }) => address)}/?replicaSet=quorate`;
+        return new Gateways(hosts, nodeGatewayCommand).open(plan, { url });
+      },
     });
   return withReplicaSet(measure, memberHosts, plan.settings);
 };
@@ -66,35 +78,11 @@ const createServer = (member: RealMember): ServerProcess => ({
   stepDown: async () => void (await member.command({ replSetStepDown: 60 })),
 });
 
-async function connect(
-  set: RealReplicaSet,
-  level: string | undefined,
-  log: LogEvent,
-): Promise<DatabaseClient> {
+async function createCollection(set: RealReplicaSet): Promise<void> {
   await set.waitUntilHealthy();
-  const w = level === "majority" ? level : Number(level);
-  const client = await set.connect({ monitorCommands: true, ...(level && { w }) });
-  logDriverEvents(client, log);
-  const collection = client.db("test").collection<{ _id: number }>("trial");
+  const client = await set.connect();
   // This write shows that all members replicate.
   const writeConcern = { w: set.members.length, wtimeoutMS: 60_000 };
-  await collection.insertOne({ _id: -1 }, { writeConcern });
-  return {
-    insert: async (id) => void (await collection.insertOne({ _id: id })),
-    readIds: async () => (await collection.find().toArray()).map(({ _id }) => _id),
-    close: () => client.close(),
-  };
-}
-
-function logDriverEvents(client: MongoClient, log: LogEvent): void {
-  client.on("serverDescriptionChanged", ({ address, previousDescription, newDescription }) => {
-    const { type, error } = newDescription;
-    if (type !== previousDescription.type) log(`driver: ${address} is ${type} ${error ?? ""}`);
-  });
-  client.on("connectionPoolCleared", ({ address, interruptInUseConnections = false }) =>
-    log(`driver: cleared the pool of ${address}, interrupting: ${interruptInUseConnections}`),
-  );
-  client.on("commandFailed", ({ address, commandName, duration, failure }) =>
-    log(`driver: ${commandName} on ${address} failed after ${duration} ms: ${failure}`),
-  );
+  await getCollection(client).insertOne({ _id: "first", ids: [] }, { writeConcern });
+  await client.close();
 }

@@ -36,6 +36,8 @@ export interface NetworkLayout {
   readonly logDirectory: string;
 }
 
+export type HostAddress = Pick<Host, "name" | "ip">;
+
 export interface DropRule {
   readonly senders: readonly Host[];
   readonly share: number;
@@ -58,13 +60,13 @@ export class Host {
     this.logFile = join(logDirectory, `${name}.log`);
   }
 
-  /** Starts a server. Its environment is empty, so that no variable overrides a default. */
-  spawn(program: string, flags: readonly string[]): ChildProcess {
+  /** Starts a program. Its environment is empty, so that no variable overrides a default. */
+  spawn(program: string, flags: readonly string[], stdio?: "pipe"): ChildProcess {
     const log = openSync(this.logFile, "a");
     const child = spawn("ip", ["netns", "exec", this.namespace, program, ...flags], {
       cwd: "/",
       env: { PATH: process.env.PATH, LANG: "C.UTF-8", TZ: "UTC" },
-      stdio: ["ignore", log, log],
+      stdio: [stdio ?? "ignore", stdio ?? log, log],
     });
     closeSync(log);
     return child;

@@ -2,7 +2,7 @@
 
 import { request } from "node:http";
 import { text } from "node:stream/consumers";
-import type { Host } from "./network.ts";
+import type { HostAddress } from "./network.ts";
 
 export const restPort = 8008;
 
@@ -13,7 +13,7 @@ export interface PatroniResponse {
 
 /** Sends a GET, or a POST if there is a body. Like HAProxy's checks, each uses a new connection. */
 export function callPatroni(
-  { ip }: Host,
+  { ip }: HostAddress,
   path: string,
   timeoutMs: number,
   body?: object,

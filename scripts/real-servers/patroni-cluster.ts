@@ -1,21 +1,27 @@
 /** Patroni nodes with PostgreSQL, and etcd members on hosts of their own. */
 
-import { type ChildProcess, execFileSync } from "node:child_process";
-import { once } from "node:events";
+import { execFileSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { poll } from "../../scenarios/validation/mongodb/real-replica-set.test-helper.ts";
-import { type RoleReport, roleTimeoutMs, type ServerProcess, type WithCluster } from "./cluster.ts";
+import {
+  createServer,
+  type RoleReport,
+  roleTimeoutMs,
+  type ServerProcess,
+  type WithCluster,
+} from "./cluster.ts";
+import { Gateways, nodeGatewayCommand } from "./gateway.ts";
 import type { Host } from "./network.ts";
 import { callPatroni, restPort } from "./patroni-api.ts";
 import type { TrialPlan } from "./plan.ts";
-import { connectToPostgres, queryAsSuperuser } from "./postgres-client.ts";
+import { createTableSql, queryAsSuperuser } from "./postgres-client.ts";
 
 /** PostgreSQL does not run as root. Debian's package creates this user. */
 const user = "postgres";
 
-export const withPatroniCluster: WithCluster = async (plan, hosts, log, use) => {
+export const withPatroniCluster: WithCluster = async (plan, hosts, _log, use) => {
   const etcdHosts = hosts.filter(({ name }) => name.startsWith("lock-"));
   const databaseHosts = hosts.filter(({ name }) => name.startsWith("storage-"));
   const [first, ...standbys] = databaseHosts.map((host) =>
@@ -35,11 +41,22 @@ export const withPatroniCluster: WithCluster = async (plan, hosts, log, use) => 
       etcd: readVersion("etcd"),
     },
     servers: [first!, ...standbys, ...etcd],
-    waitUntilHealthy,
-    // If a stale server was promoted, it may reuse a timeline number, and its standbys never rejoin.
-    waitForPrimary: async () => (await poll(() => readSettledRoles(databaseHosts))).primary,
-    findRoles: () => findRoles(databaseHosts, isSynchronous),
-    connect: () => connectToPostgres(databaseHosts, first!.host, "trial", log),
+    primary: {
+      waitUntilHealthy,
+      // If a stale server was promoted, it may reuse a timeline number, and its standbys never rejoin.
+      waitForPrimary: async () => (await poll(() => readSettledRoles(databaseHosts))).primary,
+      findRoles: () => findRoles(databaseHosts, isSynchronous),
+      async readWriteIds(primary) {
+        const host = databaseHosts.find(({ name }) => name === primary)!;
+        const rows = await poll(() => queryAsSuperuser(host, "SELECT ids FROM trial"));
+        return rows.flatMap(({ ids }) => ids);
+      },
+    },
+    async connect() {
+      await queryAsSuperuser(first!.host, createTableSql);
+      const servers = databaseHosts.map(({ name, ip }) => ({ name, ip }));
+      return new Gateways(hosts, nodeGatewayCommand).open(plan, { servers });
+    },
   });
 };
 
@@ -65,7 +82,7 @@ function createEtcd(host: Host, members: readonly Host[]): ServerProcess {
 function writeConfig(
   host: Host,
   etcdHosts: readonly Host[],
-  { settings, writeLevel }: TrialPlan,
+  { settings, client: { writeLevel } }: TrialPlan,
 ): string {
   const directory = join(tmpdir(), host.name);
   const config = {
@@ -104,23 +121,6 @@ function writeConfig(
   writeFileSync(path, JSON.stringify(config));
   execFileSync("chown", ["-R", user, directory]);
   return path;
-}
-
-function createServer(host: Host, program: string, spawn: () => ChildProcess): ServerProcess {
-  let child: ChildProcess | undefined;
-  const isRunning = (): boolean => child?.exitCode === null && child.signalCode === null;
-  return {
-    host,
-    program,
-    async stop() {
-      if (!isRunning()) return;
-      child!.kill("SIGTERM");
-      await once(child!, "exit");
-    },
-    async start() {
-      if (!isRunning()) child = spawn();
-    },
-  };
 }
 
 function createPatroni(host: Host, configPath: string): ServerProcess {

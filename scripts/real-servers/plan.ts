@@ -1,72 +1,59 @@
 /** Translates a scenario file into what real servers need, and rejects what they cannot do. */
 
-import { parse } from "yaml";
-import type { Case, Scenario } from "../../scenarios/engine/scenario.ts";
-import { parseScenario } from "../../scenarios/scenario-file/scenario-file.ts";
-import { type DrawnWorkload, isRecorded } from "../../sim/client/workload/workload.ts";
+import type { DrawnWorkload } from "../../sim/client/workload/workload.ts";
 import { describeFault, type FaultSpec, getFaultEnd } from "../../sim/faults/schedule.ts";
-import { toStandardSettings } from "../../sim/parts/settings/setting.ts";
-import { parseDuration } from "../../sim/parts/text/duration-text.ts";
-import { didYouMean } from "../../sim/parts/text/nearest.ts";
+import { findSettingValue } from "../../sim/parts/settings/setting.ts";
 import { type Machine, planFault } from "./fault-plan.ts";
+import { type FileCase, type FileEntry, listClientZones } from "./file-cases.ts";
+import { convertSettings, reject, type SystemName } from "./settings.ts";
 
 /** One case of a file, as plain data. */
 export interface TrialPlan {
   readonly name: string;
-  readonly system: "mongodb" | "postgres";
-  /** The first primary comes first among the database servers. */
+  readonly system: SystemName;
+  /** A client host comes first, and the first primary comes first among the database servers. */
   readonly machines: readonly Machine[];
   /** By the servers' own names, in their units. */
-  readonly settings: Readonly<Record<string, number | boolean>>;
-  /** MongoDB's `w`, or PostgreSQL's `synchronous_commit`. Absent for the server's default. */
-  readonly writeLevel?: string;
-  readonly writesPerSecond: number;
+  readonly settings: Readonly<Record<string, number | boolean | string>>;
+  readonly client: ClientOptions;
+  readonly workload: WorkloadPlan;
+  readonly warmUpMs: number;
   readonly durationMs: number;
+  /** How long a fault can outlast the workload. */
+  readonly drainMs: number;
   readonly faults: readonly FaultSpec[];
 }
 
-type Conversion = (value: string) => number | boolean;
+export interface ClientOptions {
+  /** By the model's names. */
+  readonly settings: Readonly<Record<string, string>>;
+  readonly readLevel: string;
+  /** Cassandra's level, MongoDB's `w`, or `synchronous_commit`. Absent for the server's default. */
+  readonly writeLevel?: string;
+  readonly valueBytes: number;
+}
 
-const toMs: Conversion = (value) => parseDuration(value)! / 1_000;
-const toSeconds: Conversion = (value) => {
-  const seconds = parseDuration(value)! / 1e6;
-  return Number.isInteger(seconds) ? seconds : reject(`${value}, because they need whole seconds`);
-};
-const toFlag: Conversion = (value) =>
-  value === "on" || value === "off" ? value === "on" : reject(`the mode ${value}: use on or off`);
+export interface WorkloadPlan {
+  readonly perSecond: number;
+  /** This measures an outage more precisely. Otherwise, arrivals are a Poisson process. */
+  readonly isEvenlySpaced: boolean;
+  readonly writeShare: number;
+  readonly keys: number;
+  readonly clientZones: readonly string[];
+}
 
-/** The settings that can be applied, by their native names. */
-const conversions: Readonly<Record<TrialPlan["system"], Readonly<Record<string, Conversion>>>> = {
-  mongodb: {
-    electionTimeoutMillis: toMs,
-    heartbeatIntervalMillis: toMs,
-    heartbeatTimeoutSecs: toSeconds,
-    catchUpTimeoutMillis: toMs,
-    chainingAllowed: toFlag,
-  },
-  postgres: {
-    synchronous_mode: toFlag,
-    synchronous_mode_strict: toFlag,
-    maximum_lag_on_failover: Number,
-    ttl: toSeconds,
-    loop_wait: toSeconds,
-    retry_timeout: toSeconds,
-  },
-};
+const sharedKeys = ["settings", "topology", "workload", "faults", "duration", "expect"];
 
 const allowedKeys = {
-  file: ["systems", "settings", "topology", "workload", "faults", "duration", "question"],
+  file: ["systems", ...sharedKeys, "cases", "question", "metrics"],
+  case: ["name", "label", "system", ...sharedKeys],
   system: ["system", "label", "settings", "consistency"],
   topology: ["zones", "leader"],
   zone: ["nodes", "clients"],
-  workload: ["rate", "writes", "keys"],
+  workload: ["rate", "writes", "reads", "keys", "itemBytes", "valueBytes"],
 };
 
-const limits = { writesPerSecond: 100, durationMs: 1_800_000, databaseServers: 7 };
-
-function reject(what: string): never {
-  throw new RangeError(`real servers cannot apply ${what}`);
-}
+const limits = { perSecond: 400, durationMs: 1_800_000, databaseServers: 7, clients: 30 };
 
 function checkKeys(value: unknown, kind: keyof typeof allowedKeys): void {
   if (typeof value !== "object" || value === null) return;
@@ -75,106 +62,105 @@ function checkKeys(value: unknown, kind: keyof typeof allowedKeys): void {
     reject(`the ${kind} key "${other}": use ${allowedKeys[kind].join(", ")}`);
 }
 
-/** @throws RangeError if the file is invalid, or has something that real servers cannot do */
-export async function planTrials(text: string) {
-  const scenario = await parseScenario(text);
-  const file = parse(text);
-  checkKeys(file, "file");
-  checkKeys(file.topology, "topology");
-  checkKeys(file.workload, "workload");
-  for (const entry of [file.systems].flat()) checkKeys(entry, "system");
-  for (const zone of Object.values<{ nodes?: unknown }>(file.topology?.zones ?? {})) {
+function checkEntry(entry: FileEntry, kind: "file" | "case"): void {
+  checkKeys(entry, kind);
+  checkKeys(entry.topology, "topology");
+  checkKeys(entry.workload, "workload");
+  for (const system of [entry.systems, entry.system].flat()) checkKeys(system, "system");
+  for (const zone of Object.values(entry.topology?.zones ?? {})) {
     checkKeys(zone, "zone");
     if (Array.isArray(zone?.nodes)) reject("options of single nodes");
   }
-  const firstZone = scenario.topology.zones.find(({ machines }) => machines > 0)!.name;
-  const leader: string = file.topology?.leader ?? firstZone;
-  // Otherwise the seed would choose the model's first primary.
-  const pinned = { ...file, topology: { ...file.topology, leader } };
-  const plans = scenario.cases.map((each) => planCase(scenario, each, leader));
-  return {
-    file: file as object,
-    scenario: await parseScenario(JSON.stringify(pinned)),
-    plans,
-  };
 }
 
-function planCase(scenario: Scenario, chosen: Case, leaderZone: string): TrialPlan {
-  const { name, userSettings = [] } = chosen.column!;
-  const system = /^(mongodb|postgres)\b/.exec(name)?.[1] as TrialPlan["system"] | undefined;
-  if (system === undefined) return reject(`the system ${name}: use mongodb or postgres`);
+/** @throws RangeError if the case has something that real servers cannot do */
+export function planTrial(fileCase: FileCase): TrialPlan {
+  const { file, caseIndex, name, scenario, chosen, isFailover } = fileCase;
+  checkEntry(file, "file");
+  checkEntry(file.cases?.[caseIndex] ?? {}, "case");
+  const system = findSystem(fileCase);
   const durationMs = scenario.duration / 1_000;
   if (durationMs > limits.durationMs) reject("a duration above 30min");
-  const machines = listMachines(scenario, chosen, leaderZone);
-  const { faults } = scenario;
-  if (faults.length === 0) reject("a file without faults");
-  for (const fault of faults) {
-    const servers = machines.filter(({ kind }) => kind === "database").map(({ name }) => name);
-    planFault(fault, machines, servers, (problem) => reject(`${describeFault(fault)}: ${problem}`));
-    const isOpen = fault.kind === "crash" && getFaultEnd(fault) >= scenario.duration;
-    if (isOpen && faults.some(({ kind, from }) => kind === "restart" && from > fault.from))
-      reject('a restart after a crash without an end: give the crash a "for"');
-  }
+  const machines = listMachines(fileCase);
+  checkFaults(fileCase, machines);
+  const { server, client } = convertSettings(system, chosen);
   return {
     name,
     system,
     machines,
-    settings: convertSettings(system, chosen, userSettings),
-    ...readWorkload(chosen.workload ?? scenario.workload!, durationMs),
+    settings: server,
+    workload: planWorkload(fileCase),
+    client: planClient(scenario.workload as DrawnWorkload, client),
+    // Cassandra's speculation threshold needs a few of its 5 s periods to follow the workload.
+    warmUpMs: system === "cassandra" ? 16_000 : isFailover ? 0 : 5_000,
     durationMs,
-    faults,
+    // The Java driver times out after 2 s. The MongoDB driver could wait forever.
+    drainMs: system === "cassandra" ? 2_200 : 0,
+    faults: scenario.faults,
   };
 }
 
-function listMachines({ topology: { zones } }: Scenario, { system }: Case, leaderZone: string) {
-  const [clientZone, ...otherClientZones] = zones.filter(({ clients }) => clients !== 0);
-  if (clientZone?.clients !== 1 || otherClientZones.length > 0)
-    reject(
-      "several clients: write zones such as { a: { clients: 0 }, b: { clients: 0 }, c: { clients: 1 } }",
-    );
-  const { machines } = system.deploy({ zones, clients: 1 });
+function findSystem({ chosen: { system }, name }: FileCase): SystemName {
+  if (system.name === "cassandra" || system.name === "mongodb") return system.name;
+  if (findSettingValue(system.settings, "engine") === "postgresql") return "postgres";
+  return reject(`the system of ${name}: use cassandra, mongodb or postgres`);
+}
+
+function checkFaults({ scenario, leader }: FileCase, machines: readonly Machine[]): void {
+  const { faults, duration } = scenario;
+  const servers = machines.filter(({ kind }) => kind === "database").map(({ name }) => name);
+  for (const fault of faults) {
+    const rejectFault = (problem: string) => reject(`${describeFault(fault)}: ${problem}`);
+    planFault(fault, machines, leader ? servers : [], rejectFault);
+    const isOpen = fault.kind === "crash" && getFaultEnd(fault) >= duration;
+    if (isOpen && faults.some(({ kind, from }) => kind === "restart" && from > fault.from))
+      reject('a restart after a crash without an end: give the crash a "for"');
+  }
+}
+
+function listMachines({ scenario, chosen, leader }: FileCase): readonly Machine[] {
+  const { machines } = chosen.system.deploy({ zones: scenario.topology.zones, clients: 1 });
   const select = (prefix: string, kind: Machine["kind"]): Machine[] =>
     machines.flatMap(({ name, zone }) => (name.startsWith(prefix) ? { name, zone, kind } : []));
   const servers = select("storage-", "database").sort(
-    (one, other) => Number(other.zone === leaderZone) - Number(one.zone === leaderZone),
+    (one, other) => Number(other.zone === leader) - Number(one.zone === leader),
   );
   if (servers.length < 2 || servers.length > limits.databaseServers)
     reject(`${servers.length} database servers: use 2 to ${limits.databaseServers}`);
-  const zone = clientZone!.name;
-  const client: Machine = { name: `clients-${zone}`, zone, kind: "client" };
-  return [client, ...servers, ...select("lock-", "etcd")];
-}
-
-/** Includes the values that the model derives from the user's, such as Patroni's adjusted timers. */
-function convertSettings(system: TrialPlan["system"], chosen: Case, written: readonly string[]) {
-  const known = conversions[system];
-  const entries = toStandardSettings(chosen.system.settings).flatMap(
-    ({ name, value, native, isDefault }) => {
-      const [nativeName = name] = [native ?? []].flat();
-      const convert = known[nativeName];
-      if (convert === undefined && written.includes(name) && name !== "firstLeader")
-        reject(`the setting "${nativeName}"${didYouMean(nativeName, Object.keys(known))}`);
-      // The model's default mode is not Patroni's.
-      const isNeeded = !isDefault || nativeName === "synchronous_mode";
-      return convert !== undefined && isNeeded ? [[nativeName, convert(value)] as const] : [];
-    },
+  const clients = [...new Set(listClientZones(scenario))].map(
+    (zone): Machine => ({ name: `clients-${zone}`, zone, kind: "client" }),
   );
-  return Object.fromEntries(entries);
+  return [...clients, ...servers, ...select("lock-", "etcd")];
 }
 
-function readWorkload(workload: NonNullable<Case["workload"]>, durationMs: number) {
-  const { arrivals, mix, keys, writeConsistency } = workload as DrawnWorkload;
-  if (isRecorded(workload) || arrivals.kind !== "open" || arrivals.rates !== undefined)
+function planWorkload({ scenario, isFailover }: FileCase): WorkloadPlan {
+  const { arrivals, mix, keys } = scenario.workload as DrawnWorkload;
+  if (arrivals.kind !== "open" || arrivals.rates !== undefined)
     return reject("a rate that changes");
-  if (arrivals.perSecond > limits.writesPerSecond) reject("a rate above 100/s");
-  if (mix.put !== 1) reject("reads: set workload.writes to 100%");
-  // The real client inserts a new row each time.
-  const minKeys = Math.ceil((10 * arrivals.perSecond * durationMs) / 1_000);
-  if (keys.kind !== "uniform" || keys.keys < minKeys)
-    reject(`repeated keys: set workload.keys to at least ${minKeys}`);
-  const level = /^(?:w:)?(\d|majority|off|local|remote_write|on|remote_apply)$/.exec(
+  const { perSecond } = arrivals;
+  if (perSecond > limits.perSecond) reject(`a rate above ${limits.perSecond}/s`);
+  if (mix.get + mix.put < 0.999_999) reject("requests other than gets and puts");
+  if (keys.kind !== "uniform") return reject("skewed keys: set workload.keys to a number");
+  const clientZones = listClientZones(scenario);
+  if (clientZones.length > limits.clients) reject(`more than ${limits.clients} clients`);
+  return {
+    perSecond,
+    isEvenlySpaced: isFailover,
+    writeShare: mix.put,
+    keys: keys.keys,
+    clientZones,
+  };
+}
+
+function planClient(workload: DrawnWorkload, settings: ClientOptions["settings"]): ClientOptions {
+  const { reads, mix, valueBytes, writeConsistency = settings.writeConsistency } = workload;
+  if (typeof reads !== "string") return reject("a mix of read levels");
+  const readLevel = settings[`${reads}ReadLevel`] ?? reads;
+  if (mix.get > 0 && readLevel === "linearizable" && settings.readPreference !== "primary")
+    reject("linearizable reads from a secondary: choose a level such as mongodb:majority+local");
+  const level = /^(?:w:)?(\d|majority|off|local|remote_write|on|remote_apply|[A-Z_]+)$/.exec(
     writeConsistency ?? "",
   );
   if (writeConsistency !== undefined && level === null) reject(`the level ${writeConsistency}`);
-  return { writesPerSecond: arrivals.perSecond, ...(level && { writeLevel: level[1]! }) };
+  return { settings, readLevel, valueBytes, ...(level && { writeLevel: level[1]! }) };
 }

@@ -1,10 +1,12 @@
 /** A PostgreSQL client with the timeout and retries of sim/systems/relational/driver.ts. */
 
+import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import pg from "pg";
 import { poll } from "../../scenarios/validation/mongodb/real-replica-set.test-helper.ts";
-import type { DatabaseClient, LogEvent } from "./cluster.ts";
-import type { Host } from "./network.ts";
+import type { LogEvent, Session } from "./cluster.ts";
+import type { HostAddress } from "./network.ts";
+import type { ClientOptions } from "./plan.ts";
 import { PrimaryMonitor } from "./primary-monitor.ts";
 
 const timeoutMs = 5_000;
@@ -13,7 +15,7 @@ const retryDelayMs = 50;
 /** The SQLSTATE with which a standby rejects a write. */
 const readOnlyTransaction = "25006";
 
-const createConfig = ({ ip }: Host, user: string): pg.ClientConfig => ({
+const createConfig = ({ ip }: HostAddress, user: string): pg.ClientConfig => ({
   host: ip,
   port: 5432,
   user,
@@ -25,7 +27,10 @@ const createConfig = ({ ip }: Host, user: string): pg.ClientConfig => ({
 /** A connection error also rejects the running query, which is where it is handled. */
 const ignoreError = (): void => {};
 
-export async function queryAsSuperuser(host: Host, sql: string): Promise<pg.QueryResultRow[]> {
+export async function queryAsSuperuser(
+  host: HostAddress,
+  sql: string,
+): Promise<pg.QueryResultRow[]> {
   const client = new pg.Client({ ...createConfig(host, "postgres"), query_timeout: timeoutMs });
   await client.on("error", ignoreError).connect();
   try {
@@ -35,44 +40,50 @@ export async function queryAsSuperuser(host: Host, sql: string): Promise<pg.Quer
   }
 }
 
+export const createTableSql = `
+  CREATE TABLE trial (key text PRIMARY KEY, ids integer[], padding bytea);
+  GRANT ALL ON trial TO application`;
+const getSql = "SELECT ids[cardinality(ids)] AS id, padding FROM trial WHERE key = $1";
+const putSql = `INSERT INTO trial VALUES ($1, $2, $3)
+  ON CONFLICT (key) DO UPDATE SET ids = trial.ids || $2, padding = $3`;
+
+export interface PostgresTarget {
+  readonly servers: readonly HostAddress[];
+}
+
 export async function connectToPostgres(
-  hosts: readonly Host[],
-  primary: Host,
-  table: string,
+  { servers: hosts }: PostgresTarget,
+  zone: string,
+  { settings, readLevel, valueBytes }: ClientOptions,
   log: LogEvent,
-): Promise<DatabaseClient> {
-  await queryAsSuperuser(primary, `CREATE TABLE ${table} (id integer PRIMARY KEY)`);
-  await queryAsSuperuser(primary, `GRANT INSERT ON ${table} TO application`);
+): Promise<Session> {
   const pools = new Map(hosts.map((host) => [host, createPool(host)]));
   const monitor = new PrimaryMonitor(hosts, log);
-  const getPrimary = (): Host => {
+  const getPrimary = (): HostAddress => {
     if (monitor.primary === undefined) throw new Error("no primary");
     return monitor.primary;
   };
   await poll(async () => getPrimary());
+  const nearest = hosts.find(({ name }) => name === `storage-${zone}-1`) ?? hosts[0]!;
+  const readsNearest = readLevel === "eventual" && settings.standbyReads === "on";
+  const query = async (getServer: () => HostAddress, text: string, values: unknown[]) => {
+    for (let attempt = 1; ; attempt += 1) {
+      const result = await attemptQuery(() => pools.get(getServer())!.connect(), { text, values });
+      if (!(result instanceof Error)) return result;
+      if (attempt === maxAttempts) throw result;
+      await sleep(retryDelayMs);
+    }
+  };
   return {
-    async insert(id) {
-      for (let attempt = 1; ; attempt += 1) {
-        const sql = `INSERT INTO ${table} VALUES (${id})`;
-        const rejection = await attemptWrite(() => pools.get(getPrimary())!.connect(), sql);
-        if (rejection === undefined) return;
-        if (attempt === maxAttempts) throw rejection;
-        await sleep(retryDelayMs);
-      }
-    },
-    async readIds() {
-      const rows = await poll(() => queryAsSuperuser(getPrimary(), `SELECT id FROM ${table}`));
-      return rows.map(({ id }) => id);
-    },
-    async close() {
-      monitor.stop();
-      await Promise.all([...pools.values()].map((pool) => pool.end()));
-    },
+    get: async (key) =>
+      (await query(readsNearest ? () => nearest : getPrimary, getSql, [key]))[0]?.id,
+    put: async (key, id) =>
+      void (await query(getPrimary, putSql, [key, [id], randomBytes(valueBytes)])),
   };
 }
 
 /** The pool is so large that no write waits for another's connection, as in the model. */
-const createPool = (host: Host): pg.Pool =>
+const createPool = (host: HostAddress): pg.Pool =>
   new pg.Pool({ ...createConfig(host, "application"), max: 100 })
     .on("error", ignoreError)
     .on("connect", (client) => client.on("error", ignoreError));
@@ -82,23 +93,26 @@ const createPool = (host: Host): pg.Pool =>
  *
  * @throws after a timeout, or if the outcome is unknown
  */
-async function attemptWrite(connect: () => Promise<pg.PoolClient>, text: string): Promise<unknown> {
+async function attemptQuery(
+  connect: () => Promise<pg.PoolClient>,
+  statement: pg.QueryConfig,
+): Promise<pg.QueryResultRow[] | Error> {
   const deadline = performance.now() + timeoutMs;
   let client: pg.PoolClient;
   try {
     client = await connect();
   } catch (error) {
     if (/timeout/.test(String(error))) throw error;
-    return error;
+    return error as Error;
   }
   try {
-    const query = { text, query_timeout: Math.max(1, deadline - performance.now()) };
-    await client.query(query);
+    const query = { ...statement, query_timeout: Math.max(1, deadline - performance.now()) };
+    const { rows } = await client.query(query);
     client.release();
-    return undefined;
+    return rows;
   } catch (error) {
     client.release(true);
-    if ((error as pg.DatabaseError).code === readOnlyTransaction) return error;
+    if ((error as pg.DatabaseError).code === readOnlyTransaction) return error as Error;
     throw error;
   }
 }

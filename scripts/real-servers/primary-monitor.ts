@@ -1,7 +1,7 @@
 /** Finds Patroni's primary by the rules of the simulated proxy, sim/systems/relational/proxy.ts. */
 
 import type { LogEvent } from "./cluster.ts";
-import type { Host } from "./network.ts";
+import type { HostAddress } from "./network.ts";
 import { callPatroni } from "./patroni-api.ts";
 
 /** The default of the `healthCheckInterval` setting. It is also the timeout of a check. */
@@ -10,24 +10,19 @@ const checkIntervalMs = 1_000;
 const discoveryIntervalMs = 100;
 
 export class PrimaryMonitor {
-  private current: { readonly host: Host; readonly timeline: number } | undefined;
+  private current: { readonly host: HostAddress; readonly timeline: number } | undefined;
   private hasResponded = false;
-  private timer: NodeJS.Timeout | undefined;
-  private readonly hosts: readonly Host[];
+  private readonly hosts: readonly HostAddress[];
   private readonly log: LogEvent;
 
-  constructor(hosts: readonly Host[], log: LogEvent) {
+  constructor(hosts: readonly HostAddress[], log: LogEvent) {
     this.hosts = hosts;
     this.log = log;
     this.poll();
   }
 
-  get primary(): Host | undefined {
+  get primary(): HostAddress | undefined {
     return this.current?.host;
-  }
-
-  stop(): void {
-    clearTimeout(this.timer);
   }
 
   private poll(): void {
@@ -36,10 +31,10 @@ export class PrimaryMonitor {
     // A check that fails counts as no response.
     for (const host of this.hosts) this.check(host).catch(() => {});
     const interval = this.current === undefined ? discoveryIntervalMs : checkIntervalMs;
-    this.timer = setTimeout(() => this.poll(), interval);
+    setTimeout(() => this.poll(), interval);
   }
 
-  private async check(host: Host): Promise<void> {
+  private async check(host: HostAddress): Promise<void> {
     const { status, text } = await callPatroni(host, "/primary", checkIntervalMs);
     if (status !== 200) {
       if (host === this.primary) this.forgetPrimary(`responded with status ${status}`);

@@ -3,13 +3,18 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import test from "ava";
 import { generateServerFile } from "../../cli/test/file-fuzzer/server-files.test-helper.ts";
+import type { Operation } from "../../sim/client/history.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
-import { listDisagreements } from "./comparison.ts";
+import { VirtualClock } from "./clock.test-helper.ts";
+import type { ClientRequest } from "./cluster.ts";
+import { chooseTolerances, failoverTolerances, listDisagreements } from "./comparison.ts";
 import { expandShorthand } from "./configurations.ts";
 import { planFault } from "./fault-plan.ts";
+import { readFileCases } from "./file-cases.ts";
 import { type Measurement, recordMeasurement } from "./measurements.ts";
-import { planTrials } from "./plan.ts";
-import { summarizeWrites, type Write } from "./write-summary.ts";
+import { planTrial } from "./plan.ts";
+import { summarizeRequests, summarizeWrites } from "./summary.ts";
+import { runWorkload } from "./workload.ts";
 
 const file = expandShorthand({
   system: "postgres",
@@ -17,8 +22,9 @@ const file = expandShorthand({
   fault: { isolate: "primary", for: "40s" },
 });
 
-const plan = async (changes: object = {}) =>
-  (await planTrials(JSON.stringify({ ...file, ...changes }))).plans[0]!;
+const readCase = async (changes: object) =>
+  (await readFileCases(JSON.stringify({ ...file, ...changes }))).at(-1)!;
+const plan = async (changes: object = {}) => planTrial(await readCase(changes));
 
 test("a file gives its machines, level and timers to the servers", async (t) => {
   const { machines, settings } = await plan({ topology: { ...file.topology, leader: "b" } });
@@ -31,8 +37,30 @@ test("a file gives its machines, level and timers to the servers", async (t) => 
   const systems = [{ system: "mongodb:w:1+local", settings: { electionTimeoutMillis: "3s" } }];
   t.like(await plan({ systems }), {
     settings: { electionTimeoutMillis: 3_000 },
-    writeLevel: "1",
-    writesPerSecond: 10,
+    client: { writeLevel: "1" },
+    workload: { perSecond: 10, isEvenlySpaced: true },
+  });
+});
+
+test("a case gives its own levels, clients and settings to Cassandra", async (t) => {
+  const changed = {
+    name: "changed",
+    system: "cassandra:QUORUM+ONE",
+    settings: { tokenAware: "off", clockError: "0s", max_hint_window: "1min" },
+    topology: { zones: { a: { clients: 2 }, b: { clients: 0 }, c: { clients: 1 } } },
+    workload: { writes: 0.2, keys: 10, itemBytes: 1_012 },
+    duration: "9s",
+  };
+  t.like(await plan({ systems: ["cassandra"], faults: [], cases: [{ name: "first" }, changed] }), {
+    settings: { max_hint_window: "60000ms" },
+    client: {
+      writeLevel: "QUORUM",
+      readLevel: "ONE",
+      valueBytes: 1_000,
+      settings: { tokenAware: "off" },
+    },
+    workload: { writeShare: 0.2, keys: 10, clientZones: ["a", "a", "c"], isEvenlySpaced: false },
+    durationMs: 9_000,
   });
 });
 
@@ -54,14 +82,14 @@ test("a partition blocks only the links between its groups, by the current roles
 test("what real servers cannot apply is rejected by name", async (t) => {
   const withFault = (entry: object) => ({ faults: [{ at: "5s", for: "5s", ...entry }] });
   for (const [changes, message] of [
-    [{ systems: ["cassandra"] }, /the system cassandra/],
+    [{ systems: ["mysql"] }, /the system of mysql/],
     [{ systems: ["postgres"] }, /the mode fixed-quorum/],
     [{ settings: { wal_sender_timeout: "5s" } }, /the setting "wal_sender_timeout"/],
     [{ client: { timeout: "1s" } }, /the file key "client"/],
     [{ seed: 7 }, /the file key "seed"/],
-    [{ topology: { zones: ["a", "b", "c"] } }, /several clients/],
-    [{ workload: { ...file.workload, writes: 0.5 } }, /reads/],
-    [{ workload: { ...file.workload, keys: 10 } }, /repeated keys/],
+    [{ workload: { ...file.workload, rate: "500/s" } }, /a rate above 400/],
+    [{ systems: ["cassandra"], faults: [], settings: { clockError: "1s" } }, /"clockError"/],
+    [{ cases: [{ name: "own", client: { timeout: "1s" } }] }, /the case key "client"/],
     [withFault({ "slow-link": "1s" }), /use kill, crash/],
     [withFault({ outage: "c" }), /the client cannot be stopped/],
     [withFault({ crash: "proxy-a" }), /"proxy-a" is not among/],
@@ -77,29 +105,76 @@ test("real servers can apply every generated file", async (t) => {
 
 test("the model must be near the real outage, and agree on failed and lost writes", (t) => {
   const real = [{ outageSeconds: 10, failed: 0, lost: 0 }];
-  const compare = (changes: object) => listDisagreements(real, [{ ...real[0]!, ...changes }]);
+  const compare = (changes: object) =>
+    listDisagreements(real, [{ ...real[0]!, ...changes }], failoverTolerances);
   t.deepEqual(compare({ outageSeconds: 12.5 }), []);
-  t.deepEqual(compare({ outageSeconds: 7.4, lost: 1 }), ["outage", "lost writes"]);
+  t.deepEqual(compare({ outageSeconds: 7.4, lost: 1 }), ["outageSeconds", "lost"]);
+});
+
+test("counts may differ by 25% or 3 requests, and times count only for many failures", async (t) => {
+  const fileCase = await readCase({ systems: ["cassandra"], faults: [] });
+  for (const [real, model, expected] of [
+    [{ failed: 4, lastFailure: 1 }, { failed: 7, lastFailure: 9, staleReads: 50 }, []],
+    [{ failed: 4, readP99: 1 }, { failed: 8, readP99: 900 }, ["failed"]],
+    [{ failed: 20, lastFailure: 1 }, { failed: 25, lastFailure: 1.6 }, ["lastFailure"]],
+    [{ staleReads: 100 }, { staleReads: 74 }, ["staleReads"]],
+  ] as const)
+    t.deepEqual(listDisagreements([real], [model], chooseTolerances(fileCase, [real])), [
+      ...expected,
+    ]);
+});
+
+test("a real history shows stale reads and the failures of each zone", async (t) => {
+  const workload = {
+    perSecond: 100,
+    isEvenlySpaced: true,
+    writeShare: 0.5,
+    keys: 1,
+    clientZones: ["a", "b"],
+  };
+  const expected = { staleReads: 0, "a.failedWrites": 0, "a.failedReads": 0, "b.failedWrites": 0 };
+  const values: number[] = [];
+  // Zone a rejects writes, and its reads miss the last write.
+  const send = async ({ client, kind, value }: ClientRequest) => {
+    if (kind === "get") {
+      if (client === 0 && values.length > 0) expected.staleReads += 1;
+      return { result: values.at(client - 2) };
+    }
+    if (client === 1) values.push(value);
+    else expected["a.failedWrites"] += 1;
+    return client === 1 ? {} : { error: "unavailable" as const };
+  };
+  const clients = { send, async close() {} };
+  const period = { start: 0, durationMs: 2_000 };
+  const operations = await runWorkload(workload, period, clients, () => {}, new VirtualClock());
+  t.like(summarizeRequests({ operations }, 0 as SimTime), {
+    ...expected,
+    requests: 200,
+    unavailable: expected["a.failedWrites"],
+  });
 });
 
 /** Ten writes per second for 3 s. Each takes 1 ms, and those from 1 s to 2 s fail. */
 const writes = Array.from(
   { length: 30 },
-  (_, id): Write => ({
-    id,
-    invoked: (id * 100_000) as SimTime,
-    completed: (id * 100_000 + 1_000) as SimTime,
-    isAcknowledged: id < 10 || id >= 20,
-  }),
+  (_, id) =>
+    ({
+      request: id,
+      kind: "put",
+      phase: "load",
+      invoked: (id * 100_000) as SimTime,
+      completed: (id * 100_000 + 1_000) as SimTime,
+      outcome: id < 10 || id >= 20 ? "ok" : "info",
+    }) as Operation,
 );
 
 test("a real outage lasts from the first failed or lost write to the last", (t) => {
   const summarize = (lostId?: number) => {
-    const storedIds = new Set(writes.map(({ id }) => id).filter((id) => id !== lostId));
+    const storedIds = new Set(writes.map(({ request }) => request).filter((id) => id !== lostId));
     return summarizeWrites(writes, storedIds, 850_000 as SimTime);
   };
-  t.like(summarize(), { outageSeconds: 0.901, sent: 30, failed: 10, lost: 0 });
-  t.like(summarize(9), { outageSeconds: 1.001, failed: 10, lost: 1 });
+  t.like(summarize(), { outageSeconds: 0.901, lost: 0 });
+  t.like(summarize(9), { outageSeconds: 1.001, lost: 1 });
 });
 
 test("new trials are added to their row, and replace those of another version", (t) => {
@@ -113,7 +188,7 @@ test("new trials are added to their row, and replace those of another version", 
       settings: {},
       fault: { [action]: "primary", for: "40s" },
       versions: { mongodb },
-      trials: [{ ...summary, hasNewPrimary: true, loadAverage: 0 }],
+      trials: [summary],
     });
     const rows: readonly Measurement[] = JSON.parse(readFileSync(path, "utf8"));
     return rows.map(({ trials }) => trials.length);

@@ -3,15 +3,17 @@
 import { parseRoleName } from "../../sim/faults/role-names.ts";
 import { describeFault, type FaultSpec } from "../../sim/faults/schedule.ts";
 import { listFaultTargets } from "../../sim/faults/unknown-targets.ts";
-import { type Cluster, roleTimeoutMs } from "./cluster.ts";
+import { type Cluster, type PrimaryAccess, roleTimeoutMs } from "./cluster.ts";
+
+type TrackedCluster = Pick<Cluster, "servers"> & Pick<PrimaryAccess, "findRoles">;
 
 export class RoleTracker {
-  private readonly cluster: Cluster;
+  private readonly cluster: TrackedCluster;
   private roles: readonly string[];
   /** Servers that may have become the primary since one was last found. */
   private possiblePrimaries: readonly string[] = [];
 
-  constructor(cluster: Cluster, roles: readonly string[]) {
+  constructor(cluster: TrackedCluster, roles: readonly string[]) {
     this.cluster = cluster;
     this.roles = roles;
   }

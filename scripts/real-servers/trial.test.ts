@@ -1,8 +1,9 @@
 import test from "ava";
 import { VirtualClock } from "./clock.test-helper.ts";
 import type { Cluster, RoleReport } from "./cluster.ts";
+import { readFileCases } from "./file-cases.ts";
 import type { Host } from "./network.ts";
-import { planTrials } from "./plan.ts";
+import { planTrial } from "./plan.ts";
 import { runTrial } from "./trial.ts";
 
 const [a, b, c] = ["storage-a-1", "storage-b-1", "storage-c-1"] as const;
@@ -18,7 +19,7 @@ interface Behavior {
 
 /** Runs a trial of 380 writes on mock servers, and returns its result and the crashed servers. */
 async function runMockTrial({ target = "primary", report, getStallMs }: Behavior = {}) {
-  const { plans } = await planTrials(`
+  const [fileCase] = await readFileCases(`
     systems: [{ system: postgres, settings: { synchronous_mode: "on" } }]
     topology: { zones: { a: { clients: 0 }, b: { clients: 0 }, c: { clients: 1 } } }
     workload: { rate: 4/s, writes: 100%, keys: 100000 }
@@ -52,20 +53,23 @@ async function runMockTrial({ target = "primary", report, getStallMs }: Behavior
   const cluster: Cluster = {
     versions: {},
     servers,
-    waitUntilHealthy: async () => [a, b, c],
-    waitForPrimary: async () => c,
-    findRoles: async () => reports.shift()!,
+    primary: {
+      waitUntilHealthy: async () => [a, b, c],
+      waitForPrimary: async () => c,
+      findRoles: async () => reports.shift()!,
+      readWriteIds: async () => ids,
+    },
     connect: async () => ({
-      async insert(id) {
-        ids.push(id);
-        clock.stall(getStallMs?.(id) ?? 0);
+      async send({ value }) {
+        ids.push(value);
+        clock.stall(getStallMs?.(value) ?? 0);
+        return {};
       },
-      readIds: async () => ids,
       async close() {},
     }),
   };
   const hosts = servers.map(({ host }) => host);
-  return { ...(await runTrial(plans[0]!, cluster, hosts, () => {}, clock)), crashed };
+  return { ...(await runTrial(planTrial(fileCase!), cluster, hosts, () => {}, clock)), crashed };
 }
 
 test("a trial sends every planned write, and its fault hits the current primary", async (t) => {
@@ -91,12 +95,12 @@ test("a trial is discarded if its fault may miss the synchronous standby", async
 });
 
 test("a trial is discarded if it sends far fewer writes than planned", async (t) => {
-  const message = /stalled, and the client sent 15\d of 380 writes/;
+  const message = /stalled, and the clients sent 15\d of 380 requests/;
   await t.throwsAsync(runMockTrial({ getStallMs: () => 625 }), { message });
   t.like(await runMockTrial({ getStallMs: (id) => (id === 50 ? 625 : 0) }), { sent: 379 });
 });
 
 test("a trial is discarded after one long stall", async (t) => {
-  const message = /stalled, and a write was sent 2750 ms late/;
+  const message = /stalled, and a request was sent 2750 ms late/;
   await t.throwsAsync(runMockTrial({ getStallMs: (id) => (id === 50 ? 3_000 : 0) }), { message });
 });

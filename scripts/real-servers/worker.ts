@@ -1,7 +1,9 @@
-/** The process on the client's host. It starts a cluster and runs one trial. */
+/** The process on the first client host. It starts a cluster and runs the trials that it receives. */
 
+import { once } from "node:events";
 import { appendFileSync } from "node:fs";
 import { join } from "node:path";
+import { withCassandraCluster } from "./cassandra/cluster.ts";
 import { realClock } from "./clock.ts";
 import type { WorkerReport } from "./job.ts";
 import { withMongodbCluster } from "./mongodb-cluster.ts";
@@ -10,29 +12,30 @@ import { withPatroniCluster } from "./patroni-cluster.ts";
 import type { TrialPlan } from "./plan.ts";
 import { runTrial } from "./trial.ts";
 
-const { plan, layout }: { plan: TrialPlan; layout: NetworkLayout } = JSON.parse(process.argv[2]!);
-const hosts = listHosts(layout);
+const first: { plan: TrialPlan; layout: NetworkLayout } = JSON.parse(process.argv[2]!);
+const hosts = listHosts(first.layout);
 
 const log = (message: string): void =>
   appendFileSync(
-    join(layout.logDirectory, "client.log"),
+    join(first.layout.logDirectory, "client.log"),
     `${new Date().toISOString()} ${message}\n`,
   );
 
-const limitMs = plan.durationMs + 400_000;
-setTimeout(() => {
-  throw new Error(`the trial did not finish within ${limitMs / 1_000} s`);
-}, limitMs);
+const withCluster = {
+  cassandra: withCassandraCluster,
+  mongodb: withMongodbCluster,
+  postgres: withPatroniCluster,
+}[first.plan.system];
 
-const withCluster = plan.system === "mongodb" ? withMongodbCluster : withPatroniCluster;
-await withCluster(plan, hosts, log, async (cluster) => {
-  const report: WorkerReport = await runTrial(plan, cluster, hosts, log, realClock).then(
-    (trial) => ({ versions: cluster.versions, trial }),
-    (error: Error) => ({ problem: error.message }),
-  );
-  log(`result: ${JSON.stringify(report)}`);
-  await new Promise((resolve) => process.send!(report, resolve));
-  // The remaining faults of a discarded trial must not start.
-  if ("problem" in report) process.exit(1);
+await withCluster(first.plan, hosts, log, async (cluster) => {
+  const { versions, isReusable } = cluster;
+  for (let { plan } = first; ; [plan] = await once(process, "message")) {
+    log(`trial: ${plan.name}`);
+    const report: WorkerReport = await runTrial(plan, cluster, hosts, log, realClock).then(
+      (trial) => ({ versions, trial, isReusable: isReusable?.() ?? false }),
+      (error: Error) => ({ problem: error.message }),
+    );
+    log(`result: ${JSON.stringify(report)}`);
+    process.send!(report);
+  }
 });
-process.exit(0);

@@ -3,38 +3,50 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import test from "ava";
 import {
-  formatComparison,
+  failoverTolerances,
+  formatMedian,
+  formatRange,
   listDisagreements,
   modelSeeds,
-  type Outcome,
   simulateTrial,
 } from "../../../scripts/real-servers/comparison.ts";
 import { expandShorthand } from "../../../scripts/real-servers/configurations.ts";
-import type { Measurement } from "../../../scripts/real-servers/measurements.ts";
-import { planTrials } from "../../../scripts/real-servers/plan.ts";
+import { readFileCases } from "../../../scripts/real-servers/file-cases.ts";
+import {
+  failoverPath,
+  type Measurement,
+  readMeasurements,
+} from "../../../scripts/real-servers/measurements.ts";
+import type { Summary } from "../../../scripts/real-servers/summary.ts";
 import { parseScenario } from "../../scenario-file/scenario-file.ts";
 
-const rows: readonly Measurement[] = JSON.parse(
-  readFileSync("scenarios/validation/real-servers/measurements.json", "utf8"),
-);
+const rows = readMeasurements(failoverPath);
 
-async function simulateSeed(row: Measurement, seed: number): Promise<Outcome> {
+const formatComparison = (real: readonly Summary[], model: readonly Summary[]): string[] => [
+  String(real.length),
+  formatRange(real, "outageSeconds"),
+  formatMedian(model, "outageSeconds"),
+  ...["failed", "lost"].map(
+    (count) => `${formatRange(real, count)} / ${formatRange(model, count)}`,
+  ),
+];
+
+async function simulateSeed(row: Measurement, seed: number): Promise<Summary> {
   if ("file" in row)
     return simulateTrial(
-      (await planTrials(JSON.stringify(row.file))).scenario,
-      row.caseIndex,
+      (await readFileCases(JSON.stringify(row.file)))[row.caseIndex]!.scenario,
       seed,
     );
   // Each seed starts the fault in another phase of the heartbeats and of Patroni's 10 s loop.
   const start = 20_000 + Math.round((10_000 * (seed - 0.5)) / modelSeeds.length);
   const scenario = await parseScenario(JSON.stringify(expandShorthand(row, start)));
   // The seed also shifts Patroni's loop, which would undo the even spacing of the phases.
-  return simulateTrial(scenario, 0, row.system === "postgres" ? 1 : seed);
+  return simulateTrial(scenario, row.system === "postgres" ? 1 : seed);
 }
 
-const simulated = new Map<Measurement, Promise<readonly Outcome[]>>();
+const simulated = new Map<Measurement, Promise<readonly Summary[]>>();
 
-function simulateRow(row: Measurement): Promise<readonly Outcome[]> {
+function simulateRow(row: Measurement): Promise<readonly Summary[]> {
   if (!simulated.has(row))
     simulated.set(row, Promise.all(modelSeeds.map((seed) => simulateSeed(row, seed))));
   return simulated.get(row)!;
@@ -63,7 +75,7 @@ for (const row of rows) {
     t.true(row.trials.length >= 3);
     const model = await simulateRow(row);
     t.deepEqual(
-      listDisagreements(row.trials, model),
+      listDisagreements(row.trials, model, failoverTolerances),
       [],
       formatComparison(row.trials, model).join(" | "),
     );

@@ -127,6 +127,7 @@ export const scenarioKeys = {
   omitted: false,
   faultPeers: false,
   guidedFaults: false,
+  hasQuickRestarts: false,
   eventBudget: false,
   drawBudget: false,
   hasEarlyFinalReads: false,

@@ -176,6 +176,8 @@ export interface Scenario {
   readonly faultPeers?: readonly Case[];
   /** Set by a guided search: how many of `faults` it chose. They count as random faults. */
   readonly guidedFaults?: number;
+  /** Whether servers skip their waits when they start. By default, they do under random faults. */
+  readonly hasQuickRestarts?: boolean;
   /** Length of the workload. Afterward, faults end, machines restart and the system settles. */
   readonly duration: Duration;
   /** The minimum time to settle before the final reads. Default 10 s. */

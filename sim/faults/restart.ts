@@ -38,7 +38,7 @@ export const restartKind = defineFaultKind<Restart>({
   description:
     "The machine's processes stop and restart from its disk, as in a deployment. " +
     "A process that supports an orderly shutdown first gets a signal, like SIGTERM, and time to hand over. Its connections are then reset, and its unflushed writes survive. " +
-    "The machine starts as soon as it has stopped if `until` equals `from`, which is the default of `restart()`.",
+    "If `until` equals `from`, which is the default of `restart()`, the machine is down for its system's `restartTime`. Without that setting, it starts as soon as it has stopped.",
   source: "Rolling deployments of USENIX ATC '22, §6.4",
   fields: { machine: machineField("the machine that restarts"), ...intervalFields },
   validate: checkInterval,

@@ -122,7 +122,7 @@ function findAction(entry: RawFault, where: FaultLocation): string {
   );
 }
 
-/** Without `for` or `until`, a restart is immediate and any other fault lasts to the end. */
+/** Without `for` or `until`, a restart has no length of its own, and any other fault lasts to the end. */
 function readInterval(entry: RawFault, kind: FaultKindName, where: FaultLocation): RawFault {
   const from = parseTime(entry.at, "at", where);
   if (!("until" in faultKinds[kind].fields)) return { from };

@@ -6,7 +6,7 @@
 import type { ModelVersion } from "./model-version.ts";
 import type { Address, AnyRole } from "./role.ts";
 import type { Duration } from "./time.ts";
-import type { ConnectionSpec, MachineSpec, Placement } from "./topology.ts";
+import type { ConnectionSpec, MachineSpec, NetworkSpec, Placement } from "./topology.ts";
 
 export interface Zone {
   readonly name: string;
@@ -61,6 +61,10 @@ export interface Plan {
   readonly filtersIndexes?: boolean;
   /** The scenario selects datagrams, even if the deployment has `connections`. Defaults to false. */
   readonly usesDatagrams?: boolean;
+  /** The faults are random, and find more bugs if servers start without delay. Defaults to false. */
+  readonly hasQuickRestarts?: boolean | undefined;
+  /** The delays that a server would have measured before the run. Defaults to none. */
+  readonly delays?: Pick<NetworkSpec, "withinZone" | "acrossZones" | "pairs">;
   /** In order of time. Defaults to none. */
   readonly membership?: readonly MembershipChange[] | undefined;
   /** Set only in the replay of an earlier release. */
@@ -80,6 +84,8 @@ export interface Deployment {
   readonly voters?: readonly string[] | undefined;
   /** All planned changes, each with the coverage mark that its node emits when it is complete. */
   readonly membership?: readonly (MembershipChange & { readonly mark: string })[] | undefined;
+  /** By machine, the length of a `restart` fault that has none of its own. Defaults to 0. */
+  readonly restartTimes?: Readonly<Record<string, Duration>>;
   /** Warnings about settings that do not suit these machines. Defaults to none. */
   readonly warnings?: readonly string[];
   /** The address to which clients send requests, by zone. */

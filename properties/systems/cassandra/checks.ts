@@ -8,6 +8,7 @@ import { readLevels } from "../../../sim/systems/cassandra/levels.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
 import { getReplicas } from "../../../sim/systems/cassandra/placement.ts";
 import type { Row, Share } from "../../../sim/systems/cassandra/rows.ts";
+import { predatesMeasurements } from "../../../sim/systems/cassandra/state.ts";
 import { recordDiskBacklog } from "../../checks/exemptions/disk-backlog.ts";
 import { boundClockSkew } from "../../checks/exemptions/reordered-writes.ts";
 import { maxStamps } from "../../conflict-examples/key-history.ts";
@@ -22,6 +23,7 @@ import type { Columns, VersionStamp } from "../../results/example-data.ts";
 import { messageGroups } from "../../results/message-groups.ts";
 import { describeCassandraCopies } from "./copies.ts";
 import { explainRingChange, explainWeakFinalReads, overlapsAllWrites } from "./exemptions.ts";
+import { countHints } from "./finals/cassandra-hints-drain.ts";
 import { cassandraGuarantees } from "./guarantees.ts";
 import { cassandraBatchesAreAtomic } from "./invariants/cassandra-batches-are-atomic.ts";
 import { cassandraCounterReadsAreCorrect } from "./invariants/cassandra-counter-reads-are-correct.ts";
@@ -38,7 +40,6 @@ import { cassandraWritesMeetConsistencyLevel } from "./invariants/cassandra-writ
 import { recordCassandra } from "./metrics.ts";
 import { recordReplicaLag } from "./replica-lag.ts";
 import { computeQuorum } from "./rules/quorums.ts";
-import { listSnitchWarnings } from "./snitch-warning.ts";
 import { findStalenessCause } from "./staleness-cause.ts";
 import { cassandraTiming } from "./timing.ts";
 import { getTracker } from "./tracking/cluster-tracker.ts";
@@ -178,6 +179,7 @@ export const cassandraChecks: SystemChecks = withEstimatedDeadlines({
   hidesCounterValues: true,
   readFinalState,
   timing: cassandraTiming,
+  measureBacklog: (world) => (predatesMeasurements(getTracker(world)) ? 0 : countHints(world)),
   recorders: (loadEnds, permanent) => [
     recordCassandra(),
     recordDiskBacklog(node),
@@ -208,7 +210,6 @@ export const cassandraChecks: SystemChecks = withEstimatedDeadlines({
     );
     return computeQuorum(level, factors, 0).total;
   },
-  listReadWarnings: listSnitchWarnings,
   explainStaleReads: findStalenessCause,
   // A table with a counter column cannot have an index.
   listIndexes: ({ workloads }) => listQueriedIndexes(workloads, false),

@@ -9,6 +9,7 @@
  */
 
 import { isWrite } from "../../../sim/client/history.ts";
+import { predates } from "../../../sim/kernel/model-version.ts";
 import type { SimTime } from "../../../sim/kernel/time.ts";
 import type { RequestId } from "../../../sim/parts/requests/operation.ts";
 import { formatDuration } from "../../../sim/parts/text/duration-text.ts";
@@ -114,6 +115,10 @@ export function explainMissingCopies(run: RunConditions, lostKey?: string): stri
       ? "every replica that acknowledged a write was killed within 100 ms, the commit log's marker interval"
       : "every replica that acknowledged a write may have lost its disk or its unsynced commit log";
   }
+  if (
+    writes.some(({ key, quorum }) => quorum.total === 0 && tracker.getLog(key).hasLostHintOnlyWrite)
+  )
+    return "a write at ANY existed only as a hint in the memory of a coordinator that stopped";
   const mayLoseHints = tracker.ring.changedAt > 0 || tracker.maxClock > getConfig(run).gcGrace;
   if (mayLoseHints && writes.some(({ quorum }) => quorum.total === 0)) {
     return "a write at ANY may exist only as a hint that expired or went to a former replica";
@@ -135,7 +140,7 @@ export function explainResurrection(run: RunConditions, lostKey?: string): strin
   const purgeBefore = tracker.maxClock - config.gcGrace;
   if (purgeBefore < 0) return undefined;
   const isGraceShort =
-    run.faults.length > 0 && config.gcGrace < run.loadEnds + computeHintTime(run);
+    run.faults.length > 0 && config.gcGrace < run.progressedAt + computeHintTime(run);
   for (const [key, log] of listKeyLogs(tracker, lostKey)) {
     for (const { timestamp, removedAt } of log.mutations) {
       if (removedAt > purgeBefore || !log.isOnAnyDisk(timestamp)) continue;
@@ -233,7 +238,11 @@ export function explainStaleReads(run: RunConditions): string | undefined {
  */
 function computeHintTime(run: RunConditions): number {
   const config = getConfig(run);
+  const timeToClosedFile = predates(run.modelVersion, "0.8.0")
+    ? 0
+    : config.hintFlushPeriod + config.hintDeliveryInterval;
   return (
+    timeToClosedFile +
     computeRecoveryTime(config) +
     config.writeTimeout +
     config.hintDeliveryInterval +
@@ -255,7 +264,7 @@ function computeHealingTimes(run: RunConditions) {
   const hintTime = config.hintedHandoff ? computeHintTime(run) : computeRecoveryTime(config);
   const repairTime = hintTime + 2 * config.repairInterval;
   const isPurging =
-    config.gcGrace < Math.min(getTracker(run.world).maxClock, run.loadEnds + repairTime);
+    config.gcGrace < Math.min(getTracker(run.world).maxClock, run.progressedAt + repairTime);
   // Allow time for compaction. Repair ignores purgeable tombstones, which still hide rows until
   // they are compacted.
   const purgeTime = isPurging
@@ -270,7 +279,7 @@ function explainNeedForRepair(run: RunConditions): string | false {
     (!getConfig(run).hintedHandoff && "hinted handoff is off") ||
     ((marks.has("hint-dropped") || computeHealingTimes(run).isPurging) && "hints expire") ||
     (faults.some(({ kind }) => crashKinds.includes(kind)) &&
-      "a coordinator can crash before it stores a hint") ||
+      "a coordinator can stop before it has flushed a hint") ||
     (getTracker(world).ring.changedAt > 0 && "hints do not follow a ring change") ||
     (marks.has("paxos-finished-for-another") && "a repeated Paxos proposal leaves no hints")
   );
@@ -288,7 +297,7 @@ export function getConvergenceDueTime(run: RunConditions): number {
   const config = getConfig(run);
   const from = addReleasedBacklog(
     run,
-    Math.max(run.loadEnds, getTracker(run.world).ring.changedAt),
+    Math.max(run.progressedAt, getTracker(run.world).ring.changedAt),
   );
   if (!mayHaveMissedWrites(run)) return from + computeRecoveryTime(config);
   const { hintTime, repairTime } = computeHealingTimes(run);

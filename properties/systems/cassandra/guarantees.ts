@@ -1,6 +1,7 @@
 /** Cassandra's guarantees for a whole run. The invariants check each request at its own consistency level. */
 
 import { isWrite, type Operation } from "../../../sim/client/history.ts";
+import { predates } from "../../../sim/kernel/model-version.ts";
 import { clientDriver } from "../../../sim/systems/cassandra/driver/client-driver.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
 import { exemptEachItem, toItemLoss } from "../../checks/exemptions/item-exemptions.ts";
@@ -29,6 +30,7 @@ import {
   getTimeoutDueTime,
 } from "./exemptions.ts";
 import { cassandraBatchLogDrains } from "./finals/cassandra-batch-log-drains.ts";
+import { cassandraHintsDrain, countOpenWrites } from "./finals/cassandra-hints-drain.ts";
 import { cassandraNodesRecover } from "./finals/cassandra-nodes-recover.ts";
 import { cassandraReplicasConverge } from "./finals/cassandra-replicas-converge.ts";
 import { cassandraWritesKeepTheirReplicas } from "./finals/cassandra-writes-keep-their-replicas.ts";
@@ -93,7 +95,7 @@ export const cassandraGuarantees: readonly Guarantee[] = [
     kind: "durability",
     property: acknowledgedWritesSurvive,
     scope:
-      "Applies to rows without TTL, if the final reads overlap the surviving copies or replicas have converged. Writes closer together than the clock error may be reordered, and deletes must reach all replicas within gc_grace_seconds.",
+      "Applies to rows without TTL, if the final reads overlap the surviving copies or replicas have converged. A write at ANY can be lost with a hint that is still in memory. Writes closer together than the clock error may be reordered, and deletes must reach all replicas within gc_grace_seconds.",
     exemption: exemptEachItem(
       (run, lost) =>
         explainTimestampOrder(run) ??
@@ -143,6 +145,19 @@ export const cassandraGuarantees: readonly Guarantee[] = [
   },
   {
     kind: "convergence",
+    property: cassandraHintsDrain,
+    scope:
+      "Applies to runs in which replicas need not converge, under all faults except clock skew near the request timeout.",
+    isRelevant: (run) =>
+      !predates(run.modelVersion, "0.8.0") &&
+      (run.marks.has("hint-kept") || countOpenWrites(run.world) > 0) &&
+      explainDivergence(run) !== undefined,
+    exemption: explainClockExpiry,
+    dueAt: getConvergenceDueTime,
+    precedesFinalReads: true,
+  },
+  {
+    kind: "convergence",
     property: cassandraBatchLogDrains,
     scope:
       "Applies to logged batches under all faults except clock skew near the request timeout. Batches are atomic but not isolated.",
@@ -170,7 +185,9 @@ export const cassandraGuarantees: readonly Guarantee[] = [
 /** Returns the time by which the nodes have recovered and every driver has a connection. */
 function getServiceDueTime(run: RunConditions): number {
   const { config } = getTracker(run.world).setup;
-  const healed = getHealingTime(run);
+  const hasRestart = run.world.instancesOf(node).some(({ starts }) => starts > 1);
+  const startupTime = hasRestart ? config.gossipSettleRounds * config.gossipInterval : 0;
+  const healed = getHealingTime(run) + startupTime;
   const recovered = addReleasedBacklog(run, healed) + computeRecoveryTime(config);
   if (run.marks.has("driver-disconnected")) return recovered + computeReconnectTime(config, healed);
   return mayHaveOnlyBrokenConnections(run)

@@ -31,6 +31,8 @@ const defaultWorkload = createWorkload({ get: 0.5, put: 0.5 });
 const fastTimers: Partial<Config> = {
   phiConvictThreshold: 1,
   gossipInterval: ms(200),
+  gossipSettleRounds: 0,
+  hintFlushPeriod: ms(500),
   hintDeliveryInterval: ms(500),
   writeTimeout: ms(500),
   clockError: ms(0),

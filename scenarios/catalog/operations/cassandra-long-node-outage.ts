@@ -40,6 +40,7 @@ const createSystem = (changes: Partial<Config> = {}) =>
     gcGrace: seconds(40),
     commitlogSyncPeriod: seconds(1),
     gossipInterval: ms(200),
+    hintFlushPeriod: seconds(1),
     hintDeliveryInterval: seconds(1),
     ...changes,
   });

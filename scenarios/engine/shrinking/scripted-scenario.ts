@@ -2,6 +2,7 @@ import type { RecordedLog } from "../../../sim/client/request-log/recorded-log.t
 import { writtenLog } from "../../../sim/client/request-log/written-log.ts";
 import type { ReservedIds } from "../../../sim/client/scripted-ids.ts";
 import type { RecordedWorkload, Workload } from "../../../sim/client/workload/workload.ts";
+import { hasRandomFaults } from "../runner/prepare/random-faults.ts";
 import { type Case, type Scenario, type Tenant, withCaseSetup } from "../scenario.ts";
 import { disableEntries, isStep, listTimeline, type TimelineEntry } from "../timeline.ts";
 import { clientName, indexClients, type Script, type ScriptOperation } from "./script.ts";
@@ -44,6 +45,7 @@ export function scriptedScenario(
   const load = caseWorkload ?? workload;
   const effectiveTenants = caseTenants ?? tenants ?? [];
   return {
+    ...(hasRandomFaults(scenario) && { hasQuickRestarts: true }),
     ...scenarioFields,
     topology: { ...scenario.topology, zones: script.zones },
     ...(load === undefined ? {} : { workload: toRecordedWorkload(script, undefined, load) }),

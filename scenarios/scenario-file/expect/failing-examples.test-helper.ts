@@ -158,6 +158,13 @@ export const examplesByCheck: Readonly<Record<string, Example>> = {
       for (const [id, batch] of logged) state.batchLog.set(id, batch);
     }),
   ],
+  "cassandra-hints-drain": [
+    "systems: cassandra, faults: [{ at: 100ms, kill: storage-b-1, for: 500ms }]",
+    mutateRole(cassandraNode, ({ state, handle }) => {
+      state.handoff.closedIds.clear();
+      handle();
+    }),
+  ],
   "cassandra-batches-are-atomic": [
     `systems: cassandra, ${load("transact-put")}`,
     mutateRole(cassandraNode, ({ state, handle }) => {

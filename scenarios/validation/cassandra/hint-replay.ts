@@ -1,6 +1,6 @@
 import { crash, crashFault } from "../../../sim/faults/crash.ts";
 import type { Observer } from "../../../sim/kernel/observer.ts";
-import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
+import { type Duration, seconds } from "../../../sim/kernel/time.ts";
 import type { RequestId } from "../../../sim/parts/requests/operation.ts";
 import { count, type Values } from "../../../sim/parts/settings/setting.ts";
 import { exactEstimate } from "../estimates.ts";
@@ -30,12 +30,8 @@ type Config = Values<typeof settings>;
 
 /** Length of the period in which the node misses writes. */
 const missedWritePeriod = seconds(2);
-const handoffInterval = seconds(60);
 
-/**
- * Two Cassandra nodes, one of which is down. The hint throttle is modeled as the bandwidth of the
- * link between them, which is equivalent because no other traffic is significant.
- */
+/** Two Cassandra nodes with default timers, one of which is down. */
 export const hintReplay: Model<typeof settings, Duration | undefined> = {
   name: "hint-replay",
   about: "hinted handoff of the writes that a Cassandra node missed while it was down",
@@ -76,13 +72,8 @@ function measureReplayTime(
   runNodes({
     seed,
     nodes: 2,
-    bandwidth: throttle,
-    changes: {
-      replicationFactor: 2,
-      gossipInterval: ms(100),
-      hintDeliveryInterval: handoffInterval,
-    },
-    until: (2 * handoffInterval - seconds(1)) as Duration,
+    changes: { replicationFactor: 2, hintedHandoffThrottle: throttle },
+    until: seconds(120),
     steps: ([to]) =>
       Array.from({ length: samples }, (_, index): ScheduledRequest => {
         const request = index as RequestId;

@@ -19,8 +19,6 @@ export interface Trial {
   readonly nodes: number;
   readonly changes: Partial<Config>;
   readonly until: Duration;
-  /** Link bandwidth in bytes per second. Defaults to unlimited. */
-  readonly bandwidth?: number;
   readonly steps?: (nodes: readonly Address[]) => readonly ScheduledRequest[];
   readonly faults?: readonly Fault[];
   readonly observers?: readonly Observer[];
@@ -34,7 +32,7 @@ export const nodeName = (number: number): Address => `storage-a-${number}` as Ad
  * zero-latency client. Only messages between nodes take time.
  */
 export function runNodes(trial: Trial): ReadonlyMap<RequestId, TimedResponse> {
-  const { changes, steps = () => [], faults = [], observers = [], bandwidth = 0 } = trial;
+  const { changes, steps = () => [], faults = [], observers = [] } = trial;
   const noDelay = constant(us(0));
   const system = cassandra({ clockError: us(0), nodeCpuTimePerRequest: us(0), ...changes });
   const deployment = system.deploy({ zones: [{ name: "a", machines: trial.nodes }], clients: 1 });
@@ -48,7 +46,6 @@ export function runNodes(trial: Trial): ReadonlyMap<RequestId, TimedResponse> {
     network: {
       withinZone: constant(nodeDelay),
       acrossZones: noDelay,
-      bandwidth,
       connections: deployment.connections!,
     },
     faults,

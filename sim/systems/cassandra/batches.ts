@@ -9,6 +9,7 @@
 import type { Address } from "../../kernel/role.ts";
 import { after, between, type Duration, type LocalTime, seconds } from "../../kernel/time.ts";
 import type { Done, Failed, RequestId, TransactWrite } from "../../parts/requests/operation.ts";
+import { flushHints } from "./hints.ts";
 import type { WriteLevel } from "./levels.ts";
 import type { CassandraEffects } from "./messages.ts";
 import { canSatisfyLevel, getReplicas, getRequiredResponses } from "./placement.ts";
@@ -144,8 +145,11 @@ function finishBatch(
   effects: CassandraEffects,
 ): void {
   state.batches.delete(call);
-  if (replayedBatch !== undefined)
+  if (replayedBatch !== undefined) {
+    // The hints replace the batch, so they must survive a crash (BatchlogManager).
+    flushHints(state, effects);
     return effects.persist({ kind: "unlogged", batch: replayedBatch, at });
+  }
   for (const node of logNodes)
     effects.send(node, { kind: "forget-batch", call, createdAt: state.now });
   const parts = writes.map(({ row }) => ({ value: itemValue(row, at) }));

@@ -1,7 +1,7 @@
-/** The settings of the commit log and of a graceful shutdown. */
+/** The settings of the commit log and of a restart. */
 
 import { ms, seconds } from "../../kernel/time.ts";
-import { choice, duration } from "../../parts/settings/setting.ts";
+import { choice, count, duration } from "../../parts/settings/setting.ts";
 
 export const commitLogSettings = {
   commitlogSync: choice({
@@ -36,5 +36,19 @@ export const commitLogSettings = {
     meaning:
       "How long a draining node keeps serving as a replica after it has announced its shutdown.",
     source: "Gossiper.stop, cassandra.shutdown_announce_in_ms",
+  }),
+  restartTime: duration({
+    default: seconds(17),
+    meaning:
+      "How long a restart without a length keeps a node down, from the signal until it gossips again.",
+    source:
+      "measured: nearly empty nodes of 5.0.9 on two cores accepted clients after 23 to 28 s, including the wait for gossip",
+  }),
+  gossipSettleRounds: count({
+    default: 8,
+    max: 1_000,
+    meaning:
+      "Number of gossip intervals for which a node that has started again is only a replica, before it accepts clients. Under random faults, the default has no effect.",
+    source: "Gossiper.waitToSettle: 5 s, and then three polls 1 s apart",
   }),
 } as const;

@@ -91,6 +91,7 @@ export function describe(message: CassandraMessage | CassandraRecord): string {
     case "ping":
     case "pong":
     case "closing":
+    case "hints-flushed":
     case "synced":
     case "truncated":
       return message.kind;

@@ -65,8 +65,8 @@ function respond(
   }
   if (record.kind !== "row" || record.tell === undefined) return;
   const { key, row, tell: ackTarget } = record;
-  const { to, call } = ackTarget;
-  if (call === undefined) return effects.send(to, { kind: "hinted", key, row });
+  const { to, call, id } = ackTarget;
+  if (call === undefined) return effects.send(to, { kind: "hinted", key, row, ...(id && { id }) });
   if (to !== state.self) return effects.send(to, { kind: "written", call });
   onWriteAck(state, to, { kind: "written", call }, at, effects);
 }

@@ -8,7 +8,7 @@ export type CassandraRejectionReason =
   | "unavailable"
   /** A replica aborted the read because it scanned too many tombstones. */
   | "read-failure"
-  /** The client's driver knows of no live node. */
+  /** The client's driver knows of no live node, or all are at the request limit. */
   | "no-host-available";
 
 /** Too few replicas responded in time. A write may still take effect. */

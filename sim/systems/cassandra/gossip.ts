@@ -14,7 +14,13 @@ import { between, type LocalTime, seconds } from "../../kernel/time.ts";
 import { notifyDrivers } from "./driver/driver-events.ts";
 import type { CassandraEffects, Gossip, Heartbeat } from "./messages.ts";
 import { getRingStatus } from "./ring-status.ts";
-import { hasCassandraBug, isDown, type NodeState, type Peer } from "./state.ts";
+import {
+  hasCassandraBug,
+  isDown,
+  type NodeState,
+  type Peer,
+  predatesMeasurements,
+} from "./state.ts";
 
 /** The failure detector's first sample, twice the gossip interval. It ignores longer intervals. */
 const initialInterval = seconds(2);
@@ -27,6 +33,26 @@ const maxLocalPause = seconds(5);
 
 /** A node that shuts down sends this heartbeat, so that no earlier one can mark it up again. */
 const finalHeartbeat = Number.MAX_SAFE_INTEGER;
+
+/** Gives the failure detector a full window of regular heartbeats from every peer. */
+export function addRunningPeers(state: NodeState): void {
+  const total = maxIntervalSamples * state.setup.config.gossipInterval;
+  addPeers(state, { started: 0, intervals: maxIntervalSamples, total, downSince: undefined });
+}
+
+/** A restarted node knows the members, but none of their heartbeats (Gossiper.addSavedEndpoint). */
+export function addSavedPeers(state: NodeState, areDown: boolean): void {
+  const downSince = areDown ? state.now : undefined;
+  addPeers(state, { started: -1, intervals: 1, total: initialInterval, downSince });
+}
+
+function addPeers(
+  { self, setup, peers, now }: NodeState,
+  fields: Omit<Peer, "count" | "heardAt">,
+): void {
+  for (const node of setup.cluster.members)
+    if (node !== self) peers.set(node, { ...fields, count: 0, heardAt: now });
+}
 
 export function announceShutdown(state: NodeState, effects: CassandraEffects): void {
   state.heartbeats = finalHeartbeat;
@@ -47,8 +73,10 @@ export function gossip(state: NodeState, at: LocalTime, effects: CassandraEffect
   const heartbeats = listHeartbeats(state);
   const gossipToOneOf = (nodes: readonly Address[]): void => {
     const to = nodes[effects.pick(Math.max(1, nodes.length))];
-    if (to !== undefined)
-      effects.send(to, { kind: "gossip", heartbeats }, heartbeatBytes * heartbeats.length);
+    if (to === undefined) return;
+    const reconnects = nodes === down && !predatesMeasurements(state);
+    const message: Gossip = { kind: "gossip", heartbeats, ...(reconnects && { reconnects }) };
+    effects.send(to, message, heartbeatBytes * heartbeats.length);
   };
   gossipToOneOf(up);
   if (down.length > 0) gossipToOneOf(down);
@@ -57,14 +85,14 @@ export function gossip(state: NodeState, at: LocalTime, effects: CassandraEffect
 
 function listHeartbeats(state: NodeState): readonly Heartbeat[] {
   const { self, started, heartbeats: count, peers } = state;
-  const heartbeats: Heartbeat[] = [
-    { node: self, started, count, status: getRingStatus(state, self) },
-  ];
+  const own = { node: self, started, count, status: getRingStatus(state, self) };
+  const heartbeats: Heartbeat[] = [state.phase === "starting" ? { ...own, isStarting: true } : own];
   peers.forEach((peer, node) => {
     // Relay the status that came with the peer's heartbeat. An older status paired with a new
     // heartbeat would undo a ring change on other nodes.
     const status = peer.status ?? getRingStatus(state, node);
-    heartbeats.push({ node, started: peer.started, count: peer.count, status });
+    const heartbeat = { node, started: peer.started, count: peer.count, status };
+    heartbeats.push(peer.isStarting ? { ...heartbeat, isStarting: true } : heartbeat);
   });
   return heartbeats;
 }
@@ -98,7 +126,7 @@ const isNewer = (
 
 function applyHeartbeat(
   state: NodeState,
-  { node, started, count, status }: Heartbeat,
+  { node, started, count, status, isStarting }: Heartbeat,
   from: Address,
   at: LocalTime,
   effects: CassandraEffects,
@@ -118,11 +146,13 @@ function applyHeartbeat(
   const interval = Math.max(0, between(peer.heardAt, at));
   if (interval <= initialInterval) addIntervalSample(peer, interval);
   // A peer can restart before the failure detector notices that it was down.
-  if (started !== peer.started && peer.downSince === undefined)
+  const isBack = !isStarting && (started !== peer.started || peer.isStarting);
+  if (isBack && peer.downSince === undefined)
     notifyDrivers(state, { kind: "node-up", node }, effects);
   peer.started = started;
   peer.count = count;
   peer.status = status;
+  peer.isStarting = isStarting;
   peer.heardAt = at;
   if (count === finalHeartbeat) {
     if (peer.downSince === undefined) effects.mark("node-down");
@@ -131,6 +161,7 @@ function applyHeartbeat(
   }
   if (peer.downSince === undefined) return;
   // Other nodes may be able to reach the peer when this one cannot, so confirm with a direct ping.
+  if (!predatesMeasurements(state)) return effects.send(node, { kind: "ping", reconnects: true });
   if (from === node) return noteAlive(state, node, effects);
   effects.send(node, { kind: "ping" });
 }
@@ -164,7 +195,7 @@ export function noteAlive(state: NodeState, node: Address, effects: CassandraEff
   if (peer.count === finalHeartbeat) return;
   peer.downSince = undefined;
   effects.mark("node-up");
-  notifyDrivers(state, { kind: "node-up", node }, effects);
+  if (!peer.isStarting) notifyDrivers(state, { kind: "node-up", node }, effects);
 }
 
 /**

@@ -2,14 +2,21 @@
  * Hinted handoff. A coordinator stores the writes that a node misses during the hint window and
  * delivers them when the node returns. Hints keep their original timestamps, so late delivery is
  * harmless.
+ *
+ * A hint has three stages. It stays in memory until the next flush, waits in a file, and is then
+ * sent at a limited rate (`hint-dispatch.ts`). The simulated disk gets every hint at once, so
+ * recovery drops those that no "hints-flushed" record covers.
  */
 
 import type { Address } from "../../kernel/role.ts";
 import { between, type LocalTime } from "../../kernel/time.ts";
-import type { CassandraEffects, Hint, Hinted } from "./messages.ts";
+import type { CassandraEffects, CassandraRecord, Hint } from "./messages.ts";
 import { computeRowBytes, type Row, withTimestamp } from "./rows.ts";
-import { hasCassandraBug, isDown, type NodeState } from "./state.ts";
+import { type Handoff, hasCassandraBug, type NodeState, predatesMeasurements } from "./state.ts";
 import { storeRow } from "./storage.ts";
+
+/** A full buffer is flushed early (HintsService.MIN_BUFFER_SIZE). */
+const bufferSize = 32 << 20;
 
 interface MissedWrite {
   readonly to: Address;
@@ -35,8 +42,44 @@ export function storeHint(
     return false;
   }
   effects.mark("hint-kept");
-  effects.persist({ kind: "kept", to, key, row, at, call }, key.length + computeRowBytes(row));
+  const record = { kind: "kept", to, key, row, at, call } as const;
+  const bytes = key.length + computeRowBytes(row);
+  if (predatesMeasurements(state)) {
+    effects.persist(record, bytes);
+    return true;
+  }
+  const { handoff } = state;
+  if (handoff.bufferedBytes + bytes > bufferSize) flushHints(state, effects);
+  handoff.bufferedBytes += bytes;
+  effects.persist({ ...record, id: ++handoff.lastId }, bytes);
   return true;
+}
+
+export function flushHints({ handoff }: NodeState, effects: CassandraEffects): void {
+  if (handoff.flushedId === handoff.lastId) return;
+  effects.persist({ kind: "hints-flushed", after: handoff.flushedId });
+  handoff.flushedId = handoff.lastId;
+  handoff.bufferedBytes = 0;
+}
+
+/** IDs continue from the start time, so that they stay unique after the loss of a disk. */
+export function createHandoff(records: readonly CassandraRecord[], started: number): Handoff {
+  const closedIds = new Map<Address, number>();
+  // A starting node treats all of its hint files as closed.
+  for (const each of records) if (each.kind === "kept" && each.id) closedIds.set(each.to, each.id);
+  const lastId = Math.max(started, ...closedIds.values());
+  return { lastId, flushedId: lastId, bufferedBytes: 0, closedIds, dispatches: new Map() };
+}
+
+export function dropUnflushedHints(
+  records: readonly CassandraRecord[],
+): readonly CassandraRecord[] {
+  let flushedAfter = Number.POSITIVE_INFINITY;
+  const isKept = (record: CassandraRecord): boolean => {
+    if (record.kind === "hints-flushed") flushedAfter = record.after;
+    return record.kind !== "kept" || record.id === undefined || record.id > flushedAfter;
+  };
+  return records.toReversed().filter(isKept).reverse();
 }
 
 function isPastWindow({ setup, peers, hints }: NodeState, to: Address, at: LocalTime): boolean {
@@ -49,42 +92,19 @@ function isPastWindow({ setup, peers, hints }: NodeState, to: Address, at: Local
   return oldest !== undefined && between(oldest.since, at) > hintWindow;
 }
 
-/** Sends the stored hints to the nodes that are alive. */
-export function deliverHints(state: NodeState, at: LocalTime, effects: CassandraEffects): void {
-  const { gcGrace } = state.setup.config;
-  for (const [to, hintsByKey] of state.hints) {
-    if (isDown(state, to)) continue;
-    for (const [key, { row, since }] of hintsByKey) {
-      // Drop a hint older than `gc_grace_seconds`, because the tombstone of a later delete may have
-      // been purged.
-      const hint = { kind: "hint", key, row, createdAt: state.now } as const;
-      if (between(since, at) > gcGrace) effects.persist({ kind: "delivered", to, key, row });
-      else effects.send(to, hint, key.length + computeRowBytes(row));
-      if (hasCassandraBug(state, "hint-forgotten-when-sent")) hintsByKey.delete(key);
-    }
-    if (hintsByKey.size === 0) state.hints.delete(to);
-  }
-}
-
 export function onHint(
   state: NodeState,
   from: Address,
-  { key, row }: Hint,
+  { id, key, row }: Hint,
   at: LocalTime,
   effects: CassandraEffects,
 ): void {
   effects.mark("hint-delivered");
   const hintedRow = hasCassandraBug(state, "hint-stamped-anew") ? withTimestamp(row, at) : row;
-  const isAlreadyStored = storeRow(state, key, hintedRow, effects, { to: from, call: undefined });
-  if (isAlreadyStored) effects.send(from, { kind: "hinted", key, row });
-}
-
-export function onHinted(
-  _state: NodeState,
-  to: Address,
-  { key, row }: Hinted,
-  _at: LocalTime,
-  effects: CassandraEffects,
-): void {
-  effects.persist({ kind: "delivered", to, key, row }, key.length);
+  const isAlreadyStored = storeRow(state, key, hintedRow, effects, {
+    to: from,
+    call: undefined,
+    ...(id && { id }),
+  });
+  if (isAlreadyStored) effects.send(from, { kind: "hinted", key, row, ...(id && { id }) });
 }

@@ -11,6 +11,7 @@ import type { Address } from "../../kernel/role.ts";
 import { after, type Duration, type LocalTime } from "../../kernel/time.ts";
 import { getCachedRingPosition } from "../../parts/replication/hash-ring.ts";
 import type { PageItem, Query } from "../../parts/requests/operation.ts";
+import { sortReplicas } from "./dynamic-snitch.ts";
 import { findMatchingRows, readRowsForComparison } from "./indexed-rows.ts";
 import type { CassandraEffects, IndexMatches } from "./messages.ts";
 import {
@@ -19,7 +20,6 @@ import {
   findRangeEnd,
   getReplicasAt,
   getRequiredResponses,
-  sortByProximity,
 } from "./placement.ts";
 import { selectLiveReplicas } from "./read-path.ts";
 import {
@@ -57,7 +57,7 @@ export function coordinateSearch(
     const nodes = selectLiveReplicas(
       state,
       needs,
-      sortByProximity(state, getReplicasAt(state, rangeEnd), call),
+      sortReplicas(state, getReplicasAt(state, rangeEnd), call),
     );
     if (!canSatisfyLevel(state, needs, nodes)) return false;
     replicasByRange.set(rangeEnd, nodes);

@@ -124,6 +124,7 @@ export interface IndexMatches {
 /** A write that the receiver missed. */
 export interface Hint extends Expiring {
   readonly kind: "hint";
+  readonly id?: number;
   readonly key: string;
   readonly row: Row;
 }
@@ -137,6 +138,8 @@ export interface Hinted extends Omit<Hint, "kind"> {
 export interface Gossip {
   readonly kind: "gossip" | "gossip-back";
   readonly heartbeats: readonly Heartbeat[];
+  /** See `Ping.reconnects`. */
+  readonly reconnects?: true;
 }
 
 /**
@@ -148,6 +151,8 @@ export interface Heartbeat {
   readonly started: number;
   readonly count: number;
   readonly status: RingStatus;
+  /** Set until the node accepts clients, which Cassandra announces as RPC_READY. */
+  readonly isStarting?: true;
 }
 
 export interface Stream {
@@ -286,6 +291,7 @@ export type CassandraRecord =
   /** A hint: a write stored for a node that missed it. */
   | {
       readonly kind: "kept";
+      readonly id?: number;
       readonly to: Address;
       readonly key: string;
       readonly row: Row;
@@ -294,7 +300,9 @@ export type CassandraRecord =
       readonly call: number | undefined;
     }
   /** The hint has been delivered to `to`. */
-  | { readonly kind: "delivered"; readonly to: Address; readonly key: string; readonly row: Row }
+  | ({ readonly kind: "delivered"; readonly to: Address } & Pick<Hint, "id" | "key" | "row">)
+  /** The preceding hints with IDs above `after` have moved from memory to their files. */
+  | { readonly kind: "hints-flushed"; readonly after: number }
   | {
       readonly kind: "rows";
       readonly rows: readonly KeyedRow[];
@@ -324,6 +332,8 @@ export interface AckTarget {
   readonly to: Address;
   /** Undefined if the row came from a hint. */
   readonly call: number | undefined;
+  /** The ID of that hint. */
+  readonly id?: number;
 }
 
 export type CassandraEffects = Effects<CassandraMessage, CassandraRecord>;

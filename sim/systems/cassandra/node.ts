@@ -24,8 +24,15 @@ import { onPersisted, onWriteAck } from "./disk-responses.ts";
 import { beginDrain, computeShutdownTime, finishDrain } from "./drain.ts";
 import { onNodeDisconnect, onPing } from "./driver/driver-events.ts";
 import type { DriverMessage } from "./driver/driver-messages.ts";
+import { createInitialTimings, snitchResetInterval } from "./dynamic-snitch.ts";
 import { gossip, noteAlive, onGossip } from "./gossip.ts";
-import { deliverHints, onHint, onHinted } from "./hints.ts";
+import {
+  continueDispatch,
+  dispatchTimerPrefix,
+  onHinted,
+  runDeliveryRound,
+} from "./hint-dispatch.ts";
+import { createHandoff, dropUnflushedHints, flushHints, onHint } from "./hints.ts";
 import { onMatching, onSearchRepaired, onSearchTimeOut } from "./index-query.ts";
 import { onCompare, onSearch } from "./indexed-rows.ts";
 import { updateSlowReadThreshold } from "./latencies.ts";
@@ -50,7 +57,8 @@ import {
 import { onClientRequest } from "./requests.ts";
 import { getRingStatus, noteStatus } from "./ring-status.ts";
 import type { Config } from "./settings.ts";
-import { hasCassandraBug, type NodeSetup, type NodeState } from "./state.ts";
+import { beginStartup, finishStartup } from "./startup.ts";
+import { hasCassandraBug, type NodeSetup, type NodeState, predatesMeasurements } from "./state.ts";
 import { applyRecord, compact } from "./storage.ts";
 import { onRows } from "./streaming.ts";
 import { createTimestampClock } from "./timestamps.ts";
@@ -137,8 +145,17 @@ const timerHandlers: Readonly<
     gossip(state, at, effects);
     scheduleTimer("gossip", state.setup.config.gossipInterval, effects);
   },
-  hints(state, at, effects) {
-    deliverHints(state, at, effects);
+  "gossip-settled": finishStartup,
+  "reset-snitch"(state, _at, effects) {
+    state.timings.clear();
+    scheduleTimer("reset-snitch", snitchResetInterval, effects);
+  },
+  "flush-hints"(state, _at, effects) {
+    flushHints(state, effects);
+    scheduleTimer("flush-hints", state.setup.config.hintFlushPeriod, effects);
+  },
+  hints(state, _at, effects) {
+    runDeliveryRound(state, effects);
     scheduleTimer("hints", state.setup.config.hintDeliveryInterval, effects);
   },
   repair(state, at, effects) {
@@ -161,17 +178,19 @@ const scheduleTimer = (timer: string, wait: Duration, effects: CassandraEffects)
 
 export const node: Role<NodeState, CassandraMessage, CassandraRecord, NodeSetup> = {
   name: "node",
-  periodicTimers: ["hints", "compact", "repair"],
+  periodicTimers: ["flush-hints", "hints", "compact", "repair", "reset-snitch"],
   describe,
   serviceTime: chargeRequests("ask", "write", "read", "prepare", "propose", "search", "count"),
   shutdownTime: computeShutdownTime,
   connectionTimeout: ({ config }) => config.internodeTcpUserTimeout,
+  poolsConnections: (_setup, _self, message) => "reconnects" in message,
   onDisconnect: onNodeDisconnect,
 
   start(self, setup, disk, at, effects) {
     const { records, restarted } = disk;
     const { config } = setup;
     const started = computeStartTime(records, at);
+    const roundTrips = restarted || predatesMeasurements({ setup }) ? undefined : setup.roundTrips;
     // The fields are documented in `state.ts`.
     const state: NodeState = {
       self,
@@ -190,6 +209,7 @@ export const node: Role<NodeState, CassandraMessage, CassandraRecord, NodeSetup>
       awaitingSync: [],
       rows: new Map(),
       hints: new Map(),
+      handoff: createHandoff(records, started),
       peers: new Map(),
       clock: createTimestampClock(config, effects),
       // Adding the time keeps call IDs unique if a crash lost the stored `started`.
@@ -213,6 +233,9 @@ export const node: Role<NodeState, CassandraMessage, CassandraRecord, NodeSetup>
       isWatchingWrites: false,
       isWatchingReads: false,
       latencies: [],
+      readLatencies: { weights: [], rounds: 0, isEstimated: roundTrips !== undefined },
+      timings: createInitialTimings(self, roundTrips),
+      scoredAt: at,
       slowRead: (config.readTimeout / 2) as Duration,
       speculativeRetryAt: Number.POSITIVE_INFINITY,
       detectorRanAt: at,
@@ -220,9 +243,15 @@ export const node: Role<NodeState, CassandraMessage, CassandraRecord, NodeSetup>
       ...(disk.uptime && { uptime: disk.uptime }),
     };
     noteStatus(state, self, getRingStatus(state, self));
-    for (const record of recoverRecords(disk, config, effects)) applyRecord(state, record);
+    for (const record of dropUnflushedHints(recoverRecords(disk, config, effects)))
+      applyRecord(state, record);
     effects.persist({ kind: "started", at: started });
     effects.setTimer("gossip", 1 as Duration, config.gossipInterval);
+    beginStartup(state, restarted, effects);
+    if (!predatesMeasurements(state)) {
+      scheduleTimer("flush-hints", config.hintFlushPeriod, effects);
+      scheduleTimer("reset-snitch", snitchResetInterval, effects);
+    }
     scheduleTimer("hints", config.hintDeliveryInterval, effects);
     scheduleTimer("compact", config.compactionInterval, effects);
     scheduleSync(config, true, effects);
@@ -245,7 +274,10 @@ export const node: Role<NodeState, CassandraMessage, CassandraRecord, NodeSetup>
         | undefined;
       handler?.(state, from, message, at, effects);
     } else if (event.kind === "timer") {
-      timerHandlers[event.timer]?.(state, at, effects);
+      const { timer } = event;
+      if (timer.startsWith(dispatchTimerPrefix))
+        continueDispatch(state, timer.slice(dispatchTimerPrefix.length) as Address, effects);
+      else timerHandlers[timer]?.(state, at, effects);
     } else if (event.kind === "persisted") {
       onPersisted(state, event.record, at, effects);
     }

@@ -10,7 +10,8 @@
 import { predates } from "../../kernel/model-version.ts";
 import type { Address } from "../../kernel/role.ts";
 import { after, between, type Duration, type LocalTime } from "../../kernel/time.ts";
-import { noteLatency } from "./latencies.ts";
+import { noteReadEnded, noteReadSent, sortReplicas } from "./dynamic-snitch.ts";
+import { addSample, getSlowReadThreshold, noteLatency } from "./latencies.ts";
 import { countResponse, hasAllResponses, type RequiredResponses } from "./levels.ts";
 import type { CassandraEffects, Read, ReadResponse } from "./messages.ts";
 import {
@@ -19,7 +20,6 @@ import {
   getReplicas,
   getRequiredResponses,
   isInDataCenter,
-  sortByProximity,
 } from "./placement.ts";
 import {
   computeDigest,
@@ -47,9 +47,12 @@ export function coordinateRead(
   const contacted = selectLiveReplicas(
     state,
     requiredResponses,
-    sortByProximity(state, replicas, call),
+    sortReplicas(state, replicas, call),
   );
-  if (!canSatisfyLevel(state, requiredResponses, contacted)) return false;
+  if (!canSatisfyLevel(state, requiredResponses, contacted)) {
+    addSample(state, 0);
+    return false;
+  }
   const read: ReadCall = {
     call,
     client,
@@ -63,7 +66,7 @@ export function coordinateRead(
     found: [],
     merged: undefined,
     // Speculative retry is impossible if all replicas have been contacted.
-    slowAt: contacted.length === replicas.length ? undefined : getSlowTime(state, level, at),
+    slowAt: contacted.length === replicas.length ? undefined : getSlowTime(state, level, contacted),
   };
   state.reads.set(call, read);
   for (let index = 0; index < contacted.length; index += 1) {
@@ -77,10 +80,14 @@ export function coordinateRead(
 }
 
 /** Cassandra never sends a speculative read at EACH_QUORUM (CASSANDRA-11980). */
-const getSlowTime = ({ setup, slowRead }: NodeState, level: ReadCall["level"], at: LocalTime) =>
-  level === "EACH_QUORUM" && !predates(setup.modelVersion, "0.7.0")
+const getSlowTime = (
+  state: NodeState,
+  level: ReadCall["level"] | undefined,
+  replicas: readonly Address[],
+) =>
+  level === "EACH_QUORUM" && !predates(state.setup.modelVersion, "0.7.0")
     ? undefined
-    : after(at, slowRead);
+    : after(state.now, getSlowReadThreshold(state, replicas));
 
 /** Selects the first live nodes that satisfy the required responses. */
 export function selectLiveReplicas(
@@ -111,8 +118,9 @@ function sendRead(
 ): void {
   const request: Read = { kind: "read", call, key, isDigest, createdAt: state.now };
   if (node === state.self)
-    onFound(state, node, createReadResponse(state, request, at), at, effects);
-  else effects.send(node, request, key.length);
+    return onFound(state, node, createReadResponse(state, request, at), at, effects);
+  noteReadSent(state, node, call);
+  effects.send(node, request, key.length);
 }
 
 function createReadResponse(
@@ -148,6 +156,7 @@ export function onFound(
   at: LocalTime,
   effects: CassandraEffects,
 ): void {
+  noteReadEnded(state, from, call);
   const read = state.reads.get(call);
   if (read === undefined || read.stage === "repair") return;
   const { found: responses, requiredResponses, stage } = read;
@@ -181,7 +190,7 @@ function beginStage(
   read.stage = stage;
   read.requiredResponses = getRequiredResponses(state, read.level);
   // The write of a read repair follows additional_write_policy, which ignores the level.
-  read.slowAt = stage === "repair" ? after(at, state.slowRead) : getSlowTime(state, read.level, at);
+  read.slowAt = getSlowTime(state, stage === "repair" ? undefined : read.level, read.contacted);
   scheduleSpeculativeRetry(state, at, effects);
 }
 
@@ -242,13 +251,13 @@ export function onRepaired(
 
 function respondToClient(
   state: NodeState,
-  { call, client, request, since }: ReadCall,
+  { call, client, request, since, contacted }: ReadCall,
   row: Row,
   at: LocalTime,
   effects: CassandraEffects,
 ): void {
   state.reads.delete(call);
-  noteLatency(state, between(since, at));
+  noteLatency(state, between(since, at), contacted);
   effects.send(client, { kind: "done", request, value: itemValue(row, at) }, computeRowBytes(row));
 }
 
@@ -290,7 +299,7 @@ function retrySpeculatively(
   effects: CassandraEffects,
 ): void {
   const { call, key, contacted, requiredResponses, stage, found } = read;
-  const spare = sortByProximity(state, getReplicas(state, key), call).find(
+  const spare = sortReplicas(state, getReplicas(state, key), call).find(
     (node) =>
       !contacted.includes(node) &&
       !isDown(state, node) &&
@@ -322,6 +331,7 @@ export function onReadTimeOut(state: NodeState, at: LocalTime, effects: Cassandr
   for (const [call, { client, request, since }] of state.reads) {
     if (after(since, readTimeout) > at) break;
     state.reads.delete(call);
+    addSample(state, readTimeout);
     effects.mark("read-timed-out");
     effects.send(client, { kind: "failed", request, reason: "read-timeout" });
   }

@@ -19,6 +19,7 @@ import {
 import type { Bug } from "./bugs.ts";
 import { commitLogSettings } from "./commit-log-settings.ts";
 import { connectionSettings } from "./connection-settings.ts";
+import { hintSettings } from "./hint-settings.ts";
 import {
   type ReadLevel,
   readLevels,
@@ -189,34 +190,7 @@ export const settings = {
       "range_request_timeout: how long a coordinator waits for all nodes in a secondary index query.",
     source: "cassandra.yaml",
   }),
-  hintedHandoff: onOff({
-    native: "hinted_handoff_enabled",
-    default: true,
-    meaning:
-      "hinted_handoff_enabled: whether a coordinator stores hints for nodes that miss writes.",
-    source: "cassandra.yaml",
-  }),
-  hintWindow: duration({
-    native: ["max_hint_window", "max_hint_window_in_ms"],
-    bareUnit: "ms",
-    default: hours(3),
-    meaning:
-      "max_hint_window: how long a node can be down before hints are no longer stored for it.",
-    source: "cassandra.yaml",
-  }),
-  hintWindowPersistent: onOff({
-    native: "hint_window_persistent_enabled",
-    default: true,
-    meaning:
-      "Whether the hint window is measured from the oldest stored hint instead of from the start of the latest outage.",
-    source: "cassandra.yaml, hint_window_persistent_enabled, since 4.1",
-  }),
-  hintDeliveryInterval: duration({
-    default: seconds(10),
-    min: ms(10),
-    meaning: "How often a node tries to deliver its stored hints.",
-    source: "HintsDispatchTrigger: every 10 s",
-  }),
+  ...hintSettings,
   gossipInterval: duration({
     default: seconds(1),
     min: ms(10),

@@ -3,7 +3,7 @@
  * coordinates, and its call ID matches the replicas' responses to it.
  */
 
-import type { ModelVersion } from "../../kernel/model-version.ts";
+import { type ModelVersion, predates } from "../../kernel/model-version.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { MembershipChange, Stored } from "../../kernel/system.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
@@ -39,7 +39,15 @@ export interface Cluster {
   readonly changes?: readonly MembershipChange[];
 }
 
+/** The network's round trip without faults, in µs. */
+export interface RoundTrip {
+  readonly median: number;
+  readonly p99: number;
+}
+
 export interface NodeSetup {
+  /** From this node to each member. They stand for its measurements from before the run. */
+  readonly roundTrips?: Readonly<Record<string, RoundTrip>> | undefined;
   readonly initialItems?: readonly Stored[];
   readonly indexes?: readonly SecondaryIndex[];
   readonly cluster: Cluster;
@@ -174,9 +182,49 @@ export interface Repair {
 
 /** A write stored for another node. */
 export interface StoredHint {
+  readonly key: string;
   readonly row: Row;
-  /** The time at which the first write merged into this hint was stored. */
   readonly since: LocalTime;
+}
+
+/** The progress of a node's hints, which are numbered in the order of their creation. */
+export interface Handoff {
+  lastId: number;
+  /** Later hints are only in memory. */
+  flushedId: number;
+  bufferedBytes: number;
+  /** By target, the last hint in a closed file. */
+  readonly closedIds: Map<Address, number>;
+  readonly dispatches: Map<Address, HintDispatch>;
+}
+
+/** The page of hints that a node is sending to one target. */
+export interface HintDispatch {
+  /** The next hint is last. */
+  unsent: number[];
+  readonly unacknowledged: Set<number>;
+  lastSentId: number;
+  /** True if the whole page is sent, and the timer is its timeout. */
+  isWaiting: boolean;
+}
+
+/** A coordinator's read latencies, as a histogram whose weights decay. */
+export interface ReadLatencies {
+  readonly weights: number[];
+  /** The gossip rounds since the last update. */
+  rounds: number;
+  /** True from time 0 until the first p99, while the usual round trips replace it. */
+  isEstimated: boolean;
+}
+
+/** The response times of one replica, for the dynamic snitch. */
+export interface ReplicaTimings {
+  /** The recent samples, oldest first. */
+  readonly samples: { readonly at: LocalTime; readonly milliseconds: number }[];
+  /** When each read without a response was sent, by call ID. */
+  readonly pending: Map<number, LocalTime>;
+  score: number;
+  isScoreOutdated: boolean;
 }
 
 /** The gossip and failure detector state for another node. */
@@ -187,6 +235,8 @@ export interface Peer {
   count: number;
   /** The status that came with this heartbeat. The ring adopts it only once it is flushed. */
   status?: RingStatus;
+  /** True if the peer does not accept clients yet. */
+  isStarting?: true | undefined;
   heardAt: LocalTime;
   /** The number of sampled heartbeat intervals. */
   intervals: number;
@@ -220,8 +270,8 @@ export interface NodeState {
    */
   readonly counterId: Address;
   heartbeats: number;
-  /** A draining node is still a replica. A drained node only finishes its disk writes. */
-  phase: "serving" | "draining" | "drained";
+  /** A starting or draining node is only a replica. A drained node only finishes its disk writes. */
+  phase: "starting" | "serving" | "draining" | "drained";
   readonly drivers: Set<Address>;
   /** True if the commit log has records that are not synced. */
   hasUnsynced: boolean;
@@ -233,8 +283,9 @@ export interface NodeState {
    * indexed value first changes.
    */
   indexTombstones?: Map<string, Map<string, number>>;
-  /** Hints by target node, then by key. */
-  readonly hints: Map<Address, Map<string, StoredHint>>;
+  /** Hints by target node, then by ID. Up to 0.7.0, the hints of a row were merged under its key. */
+  readonly hints: Map<Address, Map<number | string, StoredHint>>;
+  readonly handoff: Handoff;
   readonly peers: Map<Address, Peer>;
   /** The clock for writes that have no client timestamp. */
   readonly clock: TimestampClock;
@@ -272,8 +323,12 @@ export interface NodeState {
   readonly repairs: Map<number, Repair>;
   isWatchingWrites: boolean;
   isWatchingReads: boolean;
-  /** Recent read latencies in µs. */
+  /** Up to 0.7.0, the recent read latencies in µs. */
   latencies: number[];
+  readonly readLatencies: ReadLatencies;
+  readonly timings: Map<Address, ReplicaTimings>;
+  /** When the dynamic snitch last updated its scores. */
+  scoredAt: number;
   /** The p99 read latency, which is the threshold for speculative retry. */
   slowRead: Duration;
   /** The deadline of the speculative retry timer, or Infinity if it is not set. */
@@ -289,3 +344,7 @@ export const hasCassandraBug = ({ setup }: NodeState, bug: Bug): boolean =>
 
 export const isDown = ({ peers }: NodeState, node: Address): boolean =>
   peers.get(node)?.downSince !== undefined;
+
+/** True in the replay of a release whose model had not been corrected against a real cluster. */
+export const predatesMeasurements = ({ setup }: Pick<NodeState, "setup">): boolean =>
+  predates(setup.modelVersion, "0.8.0");

@@ -124,14 +124,14 @@ function purgeTombstones({ rows }: NodeState, keys: readonly string[], before: n
 
 function noteHint(
   { hints }: NodeState,
-  { to, key, row, at }: Extract<CassandraRecord, { kind: "kept" }>,
+  { to, key, id, row, at }: Extract<CassandraRecord, { kind: "kept" }>,
 ): void {
-  const targetHints = hints.get(to) ?? new Map<string, StoredHint>();
-  const existing = targetHints.get(key);
+  const targetHints = hints.get(to) ?? new Map<number | string, StoredHint>();
+  const existing = targetHints.get(id ?? key);
   targetHints.set(
-    key,
+    id ?? key,
     existing === undefined
-      ? { row, since: at }
+      ? { key, row, since: at }
       : { ...existing, row: mergeRows(existing.row, row) },
   );
   hints.set(to, targetHints);
@@ -140,12 +140,12 @@ function noteHint(
 /** Removes a delivered hint, unless newer writes have been merged into it since it was sent. */
 function forgetHint(
   { hints }: NodeState,
-  { to, key, row }: Extract<CassandraRecord, { kind: "delivered" }>,
+  { to, key, id, row }: Extract<CassandraRecord, { kind: "delivered" }>,
 ): void {
   const targetHints = hints.get(to);
-  const existing = targetHints?.get(key);
-  if (targetHints === undefined || existing === undefined || mergeRows(row, existing.row) !== row)
-    return;
-  targetHints.delete(key);
+  const existing = targetHints?.get(id ?? key);
+  if (targetHints === undefined || existing === undefined) return;
+  if (id === undefined && mergeRows(row, existing.row) !== row) return;
+  targetHints.delete(id ?? key);
   if (targetHints.size === 0) hints.delete(to);
 }

@@ -24,6 +24,7 @@ import {
   settings,
   withImpliedLayout,
 } from "./settings.ts";
+import { estimateRoundTrips, withStartupTimes } from "./startup.ts";
 import type { Cluster, NodeLocation, NodeSetup } from "./state.ts";
 
 const { shown: listSettings, changed: parseSettings } = settingTexts<Config>(
@@ -51,11 +52,9 @@ export function cassandra({ indexes = [], ...changes }: CassandraOptions = {}): 
   };
 }
 
-function deploy(
-  { zones, stored = [], keySalt, membership: changes, modelVersion }: Plan,
-  config: Config,
-  indexes: readonly SecondaryIndex[],
-): Deployment {
+function deploy(plan: Plan, given: Config, indexes: readonly SecondaryIndex[]): Deployment {
+  const { zones, stored = [], keySalt, membership: changes, modelVersion } = plan;
+  const config = withStartupTimes(given, plan);
   const storage = zones.flatMap(({ name: zone, machines }) =>
     Array.from({ length: machines }, (_, index) => ({
       zone,
@@ -106,7 +105,11 @@ function deploy(
   if (members.length === 0) throw new RangeError("expected at least 1 storage machine, got 0");
   const drivers = zones.map(({ name: zone }) => ({ zone, name: `driver-${zone}` as Address }));
   const initialItems = stored.filter(({ sort }) => sort === undefined);
-  const setup = { cluster, config, indexes, initialItems, ...(modelVersion && { modelVersion }) };
+  const shared = { cluster, config, ...(modelVersion && { modelVersion }) };
+  const setup = { ...shared, indexes, initialItems };
+  const roundTrips = new Map(
+    zones.map(({ name }) => [name, estimateRoundTrips(name, storage, plan)]),
+  );
   const disks = createInitialDisks(setup);
   const membership = members
     .flatMap((name) => [findRingChange(setup, name, "join"), findRingChange(setup, name, "remove")])
@@ -117,10 +120,19 @@ function deploy(
     membership,
     warnings,
     stored: initialItems,
+    ...(config.restartTime > 0 && {
+      restartTimes: Object.fromEntries(members.map((name) => [name, config.restartTime])),
+    }),
     machines: [...storage, ...drivers],
     placements: [
-      ...storage.map(({ name: address }) =>
-        place({ address, machine: address, role: node, setup, disk: disks.get(address)! }),
+      ...storage.map(({ name: address, zone }) =>
+        place({
+          address,
+          machine: address,
+          role: node,
+          setup: { ...setup, roundTrips: roundTrips.get(zone) },
+          disk: disks.get(address)!,
+        }),
       ),
       ...drivers.map(({ name: address, zone }) => {
         const nodes = listNodes(getZoneLocation(zone, config).dataCentre);
@@ -128,7 +140,7 @@ function deploy(
           address,
           machine: address,
           role: clientDriver,
-          setup: { nodes, cluster, config },
+          setup: { nodes, ...shared },
         });
       }),
     ],

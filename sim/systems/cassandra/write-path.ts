@@ -191,7 +191,7 @@ export function onWritten(
   if (write.waiting.length === 0 && write.isAnswered) state.writes.delete(call);
 }
 
-/** Handles a hint becoming durable, which is enough to acknowledge a write at level ANY. */
+/** Handles a stored hint, which is enough to acknowledge a write at level ANY. */
 export function onHintKept(state: NodeState, call: number, effects: CassandraEffects): void {
   const write = state.writes.get(call);
   if (write === undefined) return;

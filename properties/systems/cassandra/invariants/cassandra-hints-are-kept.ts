@@ -15,8 +15,9 @@ import { getTracker } from "../tracking/cluster-tracker.ts";
 interface OwedHint {
   readonly to: Address;
   readonly key: string;
+  /** Up to 0.7.0, this was the key, and the hints for one row were merged and expired together. */
+  readonly id: number | string;
   readonly timestamp: number;
-  /** The time of the first hint for this row. Hints for one row are merged and expire together. */
   readonly since: number;
 }
 
@@ -26,21 +27,21 @@ export const cassandraHintsAreKept = defineInvariant({
   aspect: "other",
   violation: "a hint was dropped early or delivered late",
   statement:
-    "A node keeps a hint until its target has flushed the write, and never delivers it after gc_grace_seconds.",
+    "A node keeps a hint until its target has flushed the write, unless it stops while the hint is only in memory. It never delivers a hint after gc_grace_seconds.",
   source: "Cassandra's manual, hints",
   watches: [node],
   skipIfNothingChecked: true,
   createCheck({ world, count }) {
     const tracker = getTracker(world);
-    /** The hints that must still be kept, by holder and then by "<target> <key>". */
+    /** The hints that must still be kept, by holder and then by "<target> <ID>". */
     const owedHints = new Map<Address, Map<string, OwedHint>>();
 
     function checkHint({ self, hints, setup }: NodeState, hintId: string): string | undefined {
       const hint = owedHints.get(self)!.get(hintId);
       if (hint === undefined) return undefined;
       count();
-      const { to, key, timestamp, since } = hint;
-      if (getLatestTimestamp(hints.get(to)?.get(key)?.row ?? emptyRow) >= timestamp)
+      const { to, key, id, timestamp, since } = hint;
+      if (getLatestTimestamp(hints.get(to)?.get(id)?.row ?? emptyRow) >= timestamp)
         return undefined;
       owedHints.get(self)!.delete(hintId);
       const log = tracker.getLog(key);
@@ -54,14 +55,13 @@ export const cassandraHintsAreKept = defineInvariant({
     return (step) => {
       const roleStep = tracker.observe(step);
       const { event, actor } = roleStep;
-      if (event?.kind === "message") return undefined;
       const { address, state } = actor;
       if (event?.kind === "persisted") {
         const { record } = event;
         // A "kept" record stores a hint, and a "delivered" record deletes it.
         if (record.kind !== "kept" && record.kind !== "delivered") return undefined;
-        const { to, key, row } = record;
-        const hintId = `${to} ${key}`;
+        const { to, key, id = key, row } = record;
+        const hintId = `${to} ${id}`;
         if (record.kind === "kept") {
           const hints = owedHints.get(address)!;
           const timestamp = Math.max(
@@ -71,16 +71,23 @@ export const cassandraHintsAreKept = defineInvariant({
           hints.set(hintId, {
             to,
             key,
+            id,
             timestamp,
-            since: state.hints.get(to)?.get(key)?.since ?? record.at,
+            since: state.hints.get(to)?.get(id)?.since ?? record.at,
           });
         }
         return checkHint(state, hintId);
       }
-      if (event !== undefined && !(event.kind === "timer" && event.timer === "hints"))
-        return undefined;
       if (tracker.hasLostData || !owedHints.has(address)) owedHints.set(address, new Map());
+      for (const { to, id } of tracker.losses.unflushedHints)
+        owedHints.get(address)!.delete(`${to} ${id}`);
       let error = findExpiredDelivery(roleStep);
+      if (event !== undefined && !(event.kind === "timer" && event.timer === "hints")) {
+        for (const effect of roleStep.effects)
+          if (effect.kind === "send" && effect.message.kind === "hint")
+            error ??= checkHint(state, `${effect.to} ${effect.message.id}`);
+        return error;
+      }
       for (const hintId of owedHints.get(address)!.keys()) error ??= checkHint(state, hintId);
       return error;
     };
@@ -93,8 +100,8 @@ function findExpiredDelivery({
 }: RoleStep<NodeState, CassandraMessage, CassandraRecord>): string | undefined {
   for (const effect of effects) {
     if (effect.kind !== "send" || effect.message.kind !== "hint") continue;
-    const { key } = effect.message;
-    const since = state.hints.get(effect.to)?.get(key)?.since ?? clock;
+    const { key, id = key } = effect.message;
+    const since = state.hints.get(effect.to)?.get(id)?.since ?? clock;
     if (clock - since > state.setup.config.gcGrace)
       return `${state.self} sent ${effect.to} an expired hint for ${key}, which could undo a delete`;
   }

@@ -95,6 +95,8 @@ export class ClusterTracker {
     this.hasLostData = this.losses.hasLostDisk;
     if (this.hasLostData || this.losses.unsynced.length > 0)
       recordKeysWithoutCopies(this.keys, this.losses);
+    for (const { key, row } of this.losses.unflushedHints)
+      this.getLog(key).noteLostHint(getLatestTimestamp(row));
     this.ring.observe(roleStep, this.hasLostData, this.world.now);
     if (event === undefined) this.pending.set(actor.address, new Map());
     if (event?.kind !== "message")

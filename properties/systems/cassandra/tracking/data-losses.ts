@@ -33,6 +33,8 @@ export class DataLosses {
   hasLostDisk = false;
   /** If this step is a restart, the records that a periodic commit log may have lost. */
   unsynced: readonly CassandraRecord[] = none;
+  /** If this step is a restart, the hints that were still in memory when the node stopped. */
+  unflushedHints: readonly Extract<CassandraRecord, { kind: "kept" }>[] = none;
   readonly disks = new DiskLosses();
   private readonly losses: DataLoss[] = [];
 
@@ -44,9 +46,13 @@ export class DataLosses {
   observe(step: RoleStep<NodeState, CassandraMessage, CassandraRecord>): void {
     const { event, actor } = step;
     this.hasLostDisk = this.disks.observe(step);
-    this.unsynced = none;
+    this.unsynced = this.unflushedHints = none;
     if (event !== undefined) return;
     const { address, disk, state, killedAt } = actor;
+    // Up to 0.7.0, a hint had no ID and was durable at once.
+    this.unflushedHints = disk
+      .slice(disk.findLastIndex(({ kind }) => kind === "hints-flushed") + 1)
+      .flatMap((record) => (record.kind === "kept" && record.id !== undefined ? record : []));
     if (state.setup.config.commitlogSync === "periodic") {
       const tail = disk.slice(disk.findLastIndex(({ kind }) => syncKinds.includes(kind)) + 1);
       this.unsynced =

@@ -53,6 +53,8 @@ export class KeyLog {
   /** Replaced on each change, so that a read can keep the list that it began with. */
   confirmations: readonly Confirmation[] = [];
   isCounter = false;
+  /** True once a node has lost the unflushed hint of a write that no replica had stored. */
+  hasLostHintOnlyWrite = false;
   /** True once every node that stored an acknowledged write may have lost it. */
   mayHaveLostAllCopies = false;
 
@@ -75,6 +77,12 @@ export class KeyLog {
     } else if (next.timestamp > last.timestamp) {
       this.confirmations = this.confirmations.with(index, next);
     }
+  }
+
+  noteLostHint(timestamp: number): void {
+    if (this.listHolders(timestamp).length > 0) return;
+    this.hasLostHintOnlyWrite = true;
+    this.mayHaveLostAllCopies ||= this.acknowledged.some((each) => each.timestamp === timestamp);
   }
 
   /** Whether the write at `timestamp`, or a later one, was a delete or had expired by `time`. */

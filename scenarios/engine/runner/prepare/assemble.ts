@@ -161,6 +161,8 @@ export function assemble(
     fullMesh,
     warmStart,
     usesDatagrams,
+    hasQuickRestarts: scenario.hasQuickRestarts ?? hasRandomFaults(scenario),
+    delays: topology,
     modelVersion,
     ...steps,
   });
@@ -211,6 +213,7 @@ export function assemble(
     simulation,
     maxEvents: eventBudget,
     roles: options.roles,
+    restartTimes: servers.restartTimes,
   };
   return {
     system,

@@ -18,6 +18,7 @@ import {
 } from "../../../../sim/faults/schedule.ts";
 import { listFaultTargets, renameFaultTargets } from "../../../../sim/faults/unknown-targets.ts";
 import type { Endpoint, Fault } from "../../../../sim/kernel/fault.ts";
+import type { Deployment } from "../../../../sim/kernel/system.ts";
 import type { Duration } from "../../../../sim/kernel/time.ts";
 import { FaultPlaces, type PlacesInput } from "./fault-places.ts";
 import { type NamedPlaces, type RoleFinder, startProbe } from "./role-finder.ts";
@@ -36,6 +37,7 @@ export interface FaultContext extends PlacesInput {
   readonly loadEnds: Duration;
   /** Limits the runs that are made to choose faults. */
   readonly maxEvents?: number | undefined;
+  readonly restartTimes?: Deployment["restartTimes"] | undefined;
 }
 
 /** The fault of the scenario from which one or more faults of a run were derived. */
@@ -180,12 +182,12 @@ function mergeRestarts(
 export function replaceNames(
   { spec, origin }: DerivedFault,
   places: FaultPlaces,
-  { zones }: FaultContext,
+  { zones, restartTimes }: FaultContext,
   finder?: RoleFinder,
 ): readonly DerivedFault[] {
+  const adapt = (each: FaultSpec) => addRestartTime(moveToDriverClock(each, places), restartTimes);
   const names = listFaultTargets(spec);
-  if (names.every((name) => places.isConcrete(name)))
-    return [{ spec: moveToDriverClock(spec, places), origin }];
+  if (names.every((name) => places.isConcrete(name))) return [{ spec: adapt(spec), origin }];
   const where = { index: origin.index, kind: spec.kind };
   const failAt = (name: string) => (problem: string) => {
     throw new FaultError(where, ` refers to "${name}"${problem}`, [name]);
@@ -209,7 +211,12 @@ export function replaceNames(
     specs[0] = { ...spec, sides, bridge };
   }
   const resolvedOrigin = { ...origin, targets: [...targets.values()] };
-  return specs.map((each) => ({ spec: moveToDriverClock(each, places), origin: resolvedOrigin }));
+  return specs.map((each) => ({ spec: adapt(each), origin: resolvedOrigin }));
+}
+
+function addRestartTime(spec: FaultSpec, times: FaultContext["restartTimes"]): FaultSpec {
+  if (spec.kind !== "restart" || spec.until !== spec.from || !times?.[spec.machine]) return spec;
+  return { ...spec, until: (spec.from + times[spec.machine]!) as Duration };
 }
 
 /** Picks the first zone of a Region, which suffices because unlisted zones reach both sides. */

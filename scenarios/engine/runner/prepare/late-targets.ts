@@ -92,12 +92,12 @@ export function planLateTargets(planned: readonly FaultSpec[], context: FaultCon
 
 /**
  * The kernel numbers the faults and their random streams before the run. A role must therefore not
- * split a fault or merge it with a restart.
+ * split a fault, merge it with a restart or decide its length.
  */
 function canWait(
   { spec }: DerivedFault,
   all: readonly DerivedFault[],
-  { loadEnds }: FaultContext,
+  { loadEnds, restartTimes }: FaultContext,
 ): boolean {
   const others = all.map((each) => each.spec).filter((each) => each !== spec);
   const maySplit =
@@ -108,6 +108,7 @@ function canWait(
   return (
     spec.from < loadEnds &&
     !maySplit &&
+    !(restartTimes && spec.kind === "restart") &&
     !others.some((each) => mayMerge(spec, each) || mayMerge(each, spec))
   );
 }

@@ -78,8 +78,17 @@ export function drawCluster(
     ...drawMaintenance(random, duration),
     ...(joiningNodes > 0 && drawRingChanges(random, joiningNodes, duration)),
   });
-  return { zones, config };
+  return { zones, config: withDerivedSettings(config) };
 }
+
+/** These vary with other settings, because further draws would change the runs of stored seeds. */
+const withDerivedSettings = (config: Config): Config => ({
+  ...config,
+  hintFlushPeriod: ms(config.casMaxBackoff === ms(15) ? 20 : 100),
+  ...(config.numTokens === 1 && { hintedHandoffThrottle: 64 << 10 }),
+  gossipSettleRounds: config.numTokens === 2 ? 1 : 0,
+  restartTime: ms(0),
+});
 
 /** With datagrams, token-aware routing and the timeout of internode messages are disabled. */
 export const drawConnectionSettings = (

@@ -115,10 +115,10 @@ function onRequest(
   const coordinator = chooseCoordinator(state, session, { key, skipped }, at, effects);
   if (coordinator === undefined)
     return effects.send(client, { kind: "rejected", request: id, reason: "no-host-available" });
-  noteSent(session, id, coordinator);
+  const bytes = "bytes" in request ? request.bytes : 0;
+  noteSent(state, session, id, coordinator, bytes);
   const isStamped = config.timestampSource === "client" && request.kind !== "get";
   const stamp = isStamped ? assignTimestamp(state, session, request, at, effects) : undefined;
-  const bytes = "bytes" in request ? request.bytes : 0;
   effects.send(
     coordinator,
     { kind: "ask", payloadBytes: sumTransactionBytes(request), client, request, stamp },
@@ -128,8 +128,8 @@ function onRequest(
 
 /** Replaces a connection that has too many orphans. Its other requests may still complete. */
 function closeOrphanedPools(state: DriverState, { loads }: Session, effects: DriverEffects): void {
-  for (const [node, { orphans }] of loads) {
-    if (orphans <= maxOrphans) continue;
+  for (const [node, { orphans, inFlight, unwritten }] of loads) {
+    if (Math.min(orphans, inFlight - unwritten) <= maxOrphans) continue;
     effects.mark("too-many-orphans");
     effects.disconnect(node);
     for (const session of state.sessions.values()) takeRequests(session, node);

@@ -22,10 +22,10 @@ export function onPing(
 ): void {
   const isServing = state.phase === "serving";
   if (from in state.setup.cluster.places) {
-    if (isServing) effects.send(from, { kind: "pong" });
+    if (isServing || state.phase === "starting") effects.send(from, { kind: "pong" });
     return;
   }
-  state.drivers.add(from);
+  if (state.phase !== "starting") state.drivers.add(from);
   effects.send(from, isServing ? { kind: "ring", ring: state.ring } : { kind: "closing" });
 }
 

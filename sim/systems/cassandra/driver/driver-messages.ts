@@ -3,11 +3,13 @@
 import type { Address } from "../../../kernel/role.ts";
 
 /**
- * A liveness probe between nodes, or a driver's handshake or heartbeat. A node that shuts down
- * sends "closing" to the drivers.
+ * A liveness probe between nodes, or a driver's handshake or heartbeat. A node that is starting or
+ * shutting down sends "closing" to the drivers.
  */
 export interface Ping {
   readonly kind: "ping" | "pong" | "closing";
+  /** A node keeps reconnecting to a peer that is down (StorageService.onDead), without a backoff. */
+  readonly reconnects?: true;
 }
 
 /** A node's response to a driver's ping, and its notification of a ring change. */

@@ -7,15 +7,26 @@
 
 import type { Address } from "../../../kernel/role.ts";
 import { type Duration, type LocalTime, seconds } from "../../../kernel/time.ts";
-import { abortRequests } from "./driver-sessions.ts";
-import type { DriverEffects, DriverState } from "./driver-state.ts";
+import {
+  abortRequests,
+  emptySendBuffer,
+  isAtRequestLimit,
+  isSendBufferFull,
+} from "./driver-sessions.ts";
+import type { DriverEffects, DriverState, NodeLoad } from "./driver-state.ts";
 
 /** The delay before an UP event is handled (advanced.metadata.topology-event-debouncer.window). */
 const upEventDelay = seconds(1);
 
+const listLoads = ({ sessions }: DriverState, node: Address): readonly NodeLoad[] =>
+  Array.from(sessions.values(), ({ loads }) => loads.get(node)!);
+
 export function sendProbe(state: DriverState, node: Address, effects: DriverEffects): void {
   const { heartbeatTimeout } = state.setup.config;
-  state.pools.get(node)!.isProbing = true;
+  const pool = state.pools.get(node)!;
+  pool.isProbing = true;
+  pool.isProbeBlocked =
+    pool.isOpen && listLoads(state, node).some((it) => isSendBufferFull(state, it));
   effects.send(node, { kind: "ping" });
   effects.setTimer(node, heartbeatTimeout, heartbeatTimeout);
 }
@@ -26,17 +37,20 @@ export function onPoolTimer(
   at: LocalTime,
   effects: DriverEffects,
 ): void {
-  const { isOpen, isProbing, lastReadAt } = state.pools.get(node)!;
-  if (isProbing) {
-    if (isOpen) effects.mark("heartbeat-failed");
-    effects.disconnect(node);
-    return onConnectionLost(state, node, effects);
-  }
+  const { isOpen, isProbing, isProbeBlocked, lastReadAt } = state.pools.get(node)!;
   const { heartbeatInterval } = state.setup.config;
   const wait = (lastReadAt + heartbeatInterval - at) as Duration;
   // The wait exceeds the interval only if the clock has stepped back.
-  if (isOpen && wait > 0 && wait <= heartbeatInterval) effects.setTimer(node, wait, wait);
-  else sendProbe(state, node, effects);
+  if (isOpen && !isProbing && wait > 0 && wait <= heartbeatInterval)
+    return effects.setTimer(node, wait, wait);
+  // At the request limit, a new heartbeat gets no stream ID and fails at once.
+  const hasFailed = isProbing
+    ? !isProbeBlocked
+    : isOpen && listLoads(state, node).some((load) => isAtRequestLimit(state, load));
+  if (!hasFailed) return sendProbe(state, node, effects);
+  if (isOpen) effects.mark("heartbeat-failed");
+  effects.disconnect(node);
+  onConnectionLost(state, node, effects);
 }
 
 /** Handles a node's response to a probe, or its notification of a ring change. */
@@ -51,6 +65,7 @@ export function onRing(
   if (pool.isProbing) {
     if (!pool.isOpen) effects.mark("driver-reconnected");
     state.pools.set(node, { isOpen: true, isProbing: false, lastReadAt: at, attempts: 0 });
+    for (const load of listLoads(state, node)) emptySendBuffer(load);
     state.controlNode ??= node;
     const { heartbeatInterval } = state.setup.config;
     effects.setTimer(node, heartbeatInterval, heartbeatInterval);

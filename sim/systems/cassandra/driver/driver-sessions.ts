@@ -4,14 +4,38 @@ import type { OutcomeReport } from "../../../client/driver.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import type { RequestId } from "../../../parts/requests/operation.ts";
+import { predatesMeasurements } from "../state.ts";
 import type { DriverEffects, DriverState, NodeLoad, Session } from "./driver-state.ts";
 
 /** Bounds the memory of failures that are never retried. */
 const maxFailures = 4_096;
 
+/** advanced.connection.max-requests-per-connection */
+const maxInFlight = 1_024;
+/** Assumption: the payload that fits into the send buffer of a lightly used Linux socket. */
+const sendBufferSize = 64 << 10;
+/** The approximate size of a prepared statement's frame, without its values. */
+const requestOverhead = 70;
+
+export const isAtRequestLimit = (state: DriverState, { inFlight }: NodeLoad): boolean =>
+  inFlight >= maxInFlight && !predatesMeasurements(state);
+
+/**
+ * A heartbeat's timeout starts, and an orphan counts, only once the socket has accepted the request
+ * (ChannelHandlerRequest, CqlRequestHandler). A full buffer therefore keeps a silent node in use.
+ */
+export const isSendBufferFull = (state: DriverState, { bufferedBytes }: NodeLoad): boolean =>
+  bufferedBytes > sendBufferSize && !predatesMeasurements(state);
+
+export function emptySendBuffer(load: NodeLoad): void {
+  load.bufferedBytes = load.unwritten = 0;
+}
+
 const createLoad = (): NodeLoad => ({
   inFlight: 0,
   orphans: 0,
+  bufferedBytes: 0,
+  unwritten: 0,
   lastResponseAt: Number.NEGATIVE_INFINITY,
   previousResponseAt: Number.NEGATIVE_INFINITY,
 });
@@ -26,9 +50,18 @@ export function getSession({ sessions, setup }: DriverState, client: Address): S
   return session;
 }
 
-export function noteSent({ inFlight, loads }: Session, request: RequestId, node: Address): void {
+export function noteSent(
+  state: DriverState,
+  { inFlight, loads }: Session,
+  request: RequestId,
+  node: Address,
+  bytes: number,
+): void {
   inFlight.set(request, { node, isOrphan: false });
-  loads.get(node)!.inFlight += 1;
+  const load = loads.get(node)!;
+  load.inFlight += 1;
+  load.bufferedBytes += bytes + requestOverhead;
+  if (isSendBufferFull(state, load)) load.unwritten += 1;
 }
 
 export function applyReport(
@@ -48,6 +81,7 @@ export function applyReport(
     }
     session.inFlight.delete(request);
     load.inFlight -= 1;
+    emptySendBuffer(load);
     const receivedAt = now - Math.max(0, sentAt - at);
     const pool = pools.get(sent.node)!;
     pool.lastReadAt = Math.max(pool.lastReadAt, receivedAt);

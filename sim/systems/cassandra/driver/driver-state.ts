@@ -18,6 +18,8 @@ export interface Pool {
   isOpen: boolean;
   /** True while a heartbeat or a handshake has no response. */
   isProbing: boolean;
+  /** True if the heartbeat did not fit into the send buffer, so its timeout has not started. */
+  isProbeBlocked?: boolean;
   lastReadAt: number;
   /** The reconnection attempts since the pool was last open. */
   attempts: number;
@@ -29,6 +31,10 @@ export interface NodeLoad {
   inFlight: number;
   /** The requests in flight that have timed out. */
   orphans: number;
+  /** The size of the requests since the node last responded, which fill the socket's send buffer. */
+  bufferedBytes: number;
+  /** The requests that did not fit into that buffer. */
+  unwritten: number;
   lastResponseAt: number;
   previousResponseAt: number;
 }

@@ -3,6 +3,8 @@
 import type { Address } from "../../../kernel/role.ts";
 import { type LocalTime, ms } from "../../../kernel/time.ts";
 import { getReplicas } from "../placement.ts";
+import { predatesMeasurements } from "../state.ts";
+import { isAtRequestLimit } from "./driver-sessions.ts";
 import type { DriverEffects, DriverState, NodeLoad, Session } from "./driver-state.ts";
 
 /** A replica is unhealthy with this many requests in flight and under two responses in the window. */
@@ -16,22 +18,43 @@ export interface Route {
   readonly skipped: Address | undefined;
 }
 
-/** Returns the first node of the query plan, or undefined if the plan is empty. */
+/** Returns the first node of the query plan that can take a request, or undefined if none can. */
 export function chooseCoordinator(
   state: DriverState,
-  { loads }: Session,
+  session: Session,
   { key, skipped }: Route,
   at: LocalTime,
   effects: Pick<DriverEffects, "pick">,
 ): Address | undefined {
-  const live = skipped === undefined ? state.live : state.live.filter((node) => node !== skipped);
+  let untried = skipped === undefined ? state.live : state.live.filter((node) => node !== skipped);
+  for (;;) {
+    const node = chooseNext(state, session, key, untried, at, effects);
+    if (node === undefined || !isAtRequestLimit(state, session.loads.get(node)!)) return node;
+    untried = untried.filter((each) => each !== node);
+  }
+}
+
+function chooseNext(
+  state: DriverState,
+  { loads }: Session,
+  key: string | undefined,
+  untried: readonly Address[],
+  at: LocalTime,
+  effects: Pick<DriverEffects, "pick">,
+): Address | undefined {
+  // A retry follows the plan of the first attempt, which had all live nodes.
+  const live = predatesMeasurements(state) ? untried : state.live;
   const replicas =
     key === undefined ? [] : getReplicas(state, key).filter((node) => live.includes(node));
-  if (replicas.length === 0) return live[++state.roundRobin % live.length];
-  if (replicas.length <= 2) return replicas[effects.pick(replicas.length)];
   const healthy = replicas.filter((node) => !isUnhealthy(loads.get(node)!, at));
   // Unhealthy replicas move to the end of the plan only if they are a minority.
   const candidates = 2 * healthy.length > replicas.length ? healthy : replicas;
+  if (replicas.length <= 2 || replicas.some((node) => !untried.includes(node))) {
+    const next = [candidates, replicas]
+      .map((nodes) => nodes.filter((node) => untried.includes(node)))
+      .find(({ length }) => length > 0);
+    return next ? next[effects.pick(next.length)] : untried[++state.roundRobin % untried.length];
+  }
   // The driver shuffles the replicas and compares only the first two.
   const [first] = candidates.splice(effects.pick(candidates.length), 1) as [Address];
   const second = candidates[effects.pick(candidates.length)]!;

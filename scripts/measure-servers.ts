@@ -40,7 +40,7 @@ interface Flags {
   readonly generate?: readonly number[];
   readonly trials: number;
   readonly jobs?: number;
-  readonly case?: string;
+  readonly case?: readonly string[];
   readonly offline?: true;
   readonly replace?: true;
   readonly allMetrics?: true;
@@ -59,6 +59,8 @@ function parseSeeds(text: string): readonly number[] {
   throw new InvalidArgumentError("expected whole numbers, such as 1,2,3");
 }
 
+const append = (text: string, earlier: readonly string[] = []) => [...earlier, text];
+
 const clusterNames = Object.keys(configurations);
 const command: Command = new Command("npm run measure:servers --")
   .description("Runs scenario files on real servers, in network namespaces, and on the model.")
@@ -69,10 +71,10 @@ const command: Command = new Command("npm run measure:servers --")
   .option(
     "--fault <entry>",
     "for a cluster, such as '{ kill: primary, for: 40s }'; repeatable",
-    (text, earlier: string[] = []) => [...earlier, text],
+    append,
   )
   .option("--generate <seeds>", "also run a generated file for each of these seeds", parseSeeds)
-  .option("--case <name>", "run only the cases with this name")
+  .option("--case <name>", "run only these cases, such as ONE or 'bridge: ONE'; repeatable", append)
   .option("--offline", "run only the model, and compare it with the recorded trials, if any")
   .option("--all-metrics", "also print the metrics that are not compared")
   .option("--trials <count>", "trials of each case", parseCount, 3)
@@ -223,8 +225,13 @@ const loaded = await Promise.all(
     loadCases(input).catch((error: Error) => command.error(`${input}: ${error.message}`)),
   ),
 );
-const cases = loaded.flat().filter(({ fileCase: { name } }) => name === (flags.case ?? name));
-if (cases.length === 0) command.error(`no case is named "${flags.case}"`);
+const isNamed = ({ label, fileCase }: MeasuredCase, name: string) =>
+  [label, fileCase.name].includes(name);
+const cases = loaded
+  .flat()
+  .filter((each) => flags.case?.some((name) => isNamed(each, name)) ?? true);
+for (const name of flags.case ?? [])
+  if (!cases.some((each) => isNamed(each, name))) command.error(`no case is named "${name}"`);
 
 if (flags.offline) {
   for (const { key, fileCase, trials } of cases) {

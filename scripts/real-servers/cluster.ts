@@ -94,6 +94,8 @@ export interface Cluster {
   readonly servers: readonly ServerProcess[];
   /** Absent for a database without a primary. */
   readonly primary?: PrimaryAccess;
+  /** How long a new process takes to contact its peers, if a fault's length includes that time. */
+  readonly launchMs?: number;
   /** Returns clients of an empty table. */
   connect(plan: TrialPlan): Promise<Clients>;
   /** Whether another trial can follow. By default, it needs a new cluster. */

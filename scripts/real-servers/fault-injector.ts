@@ -21,9 +21,15 @@ export class FaultInjector {
    * Ends the fault once `end` has resolved, and a server that it stops has exited.
    *
    * @param primary the last known primary
+   * @param launch starts a stopped server before the end, so that it is ready by then
    * @throws if the fault did not take effect
    */
-  async apply(fault: FaultPlan, end: Promise<void>, primary?: string): Promise<void> {
+  async apply(
+    fault: FaultPlan,
+    end: Promise<void>,
+    primary?: string,
+    launch?: Promise<void>,
+  ): Promise<void> {
     const { action, targets } = fault;
     const servers = this.servers.filter(({ host }) => targets.includes(host.name));
     this.active.add(fault);
@@ -31,12 +37,19 @@ export class FaultInjector {
     await Promise.all(servers.map((server) => this.beginAction(fault, server, primary)));
     const probes = this.listReceivers(fault).map((host) => this.verifyFirewall(fault, host));
     // A slow probe must not prolong a short fault, whose rules the kernel has confirmed.
-    await Promise.race([end, Promise.all([end, ...probes])]);
+    const launching = action !== "pause" && launch?.then(() => this.endAction(fault, servers));
+    await Promise.race([end, Promise.all([end, launching, ...probes])]);
     this.active.delete(fault);
     this.updateFirewalls(fault);
+    await this.endAction(fault, servers);
+  }
+
+  private async endAction(fault: FaultPlan, servers: readonly ServerProcess[]): Promise<void> {
+    const { action } = fault;
     for (const server of action === "step-down" ? [] : servers) {
       const isStillAffected = [...this.active].some(
         (other) =>
+          other !== fault &&
           other.targets.includes(server.host.name) &&
           (other.action === "pause") === (action === "pause"),
       );

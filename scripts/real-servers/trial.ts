@@ -18,7 +18,7 @@ const timerPeriodMs = 10_000;
 /** @throws if the trial must be discarded */
 export async function runTrial(
   plan: TrialPlan,
-  { servers, primary, connect }: Cluster,
+  { servers, primary, connect, launchMs }: Cluster,
   hosts: readonly Host[],
   log: LogEvent,
   clock: Clock,
@@ -46,7 +46,9 @@ export async function runTrial(
     const faultPlan = planFault(fault, machines, roles, (problem) => {
       throw new Error(problem);
     });
-    await injector.apply(faultPlan, waitUntil(getFaultEnd(fault)), roles[0]);
+    const until = getFaultEnd(fault);
+    const launch = launchMs ? waitUntil(until - 1_000 * launchMs) : undefined;
+    await injector.apply(faultPlan, waitUntil(until), roles[0], launch);
     log(`fault ends: ${describeFault(fault)}`);
   });
   const [operations] = await Promise.all([workload, ...timeline]);

@@ -23,6 +23,8 @@ export const withCassandraCluster: WithCluster = async (firstPlan, hosts, _log, 
   await use({
     versions: cassandraVersions,
     servers,
+    // Measured on two cores.
+    launchMs: 11_000,
     // The next warm-up must be long enough to deliver the remaining hints.
     isReusable: () => nodes.every((node) => countHintBytes(node) <= 2 * 1_024 * throttleKiB),
     async connect(plan) {

@@ -1,10 +1,10 @@
 /** Compares the trials of real servers with runs of the model. */
 
+import type { SystemUnderTest } from "../../properties/contracts/system-checks.ts";
 import type { SimulationResult } from "../../properties/results/run-result.ts";
 import { applySetupRule } from "../../scenarios/engine/overrides/setup-rule.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
-import type { System } from "../../sim/kernel/system.ts";
 import type { FileCase } from "./file-cases.ts";
 import { findFirstFaultTime, getQuantile, type Summary, summarizeRequests } from "./summary.ts";
 
@@ -13,7 +13,7 @@ export const modelSeeds = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 /** @param scenario has one case */
 export function simulateTrial(scenario: Scenario, seed: number): Summary {
   const chosen = scenario.cases[0]!;
-  const system = chosen.system as System & { readonly checks: { readonly timing: unknown } };
+  const system = chosen.system as SystemUnderTest;
   // Cassandra's metrics need only the history, and its checks would double the time.
   const skipsChecks = system.name === "cassandra";
   const checks = { invariants: [], timing: system.checks.timing };

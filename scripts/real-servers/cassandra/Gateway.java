@@ -10,6 +10,8 @@ import java.nio.ByteBuffer;
 import java.time.*;
 import java.util.*;
 import java.util.concurrent.*;
+import javax.management.ObjectName;
+import javax.management.remote.*;
 
 /**
  * The clients of one zone, with the protocol of ../gateway.ts. Most results depend on the Java
@@ -30,16 +32,17 @@ public class Gateway {
       var command = json.readTree(line);
       try {
         run(command).whenComplete((result, error) -> respond(command, result, error));
-      } catch (RuntimeException error) {
+      } catch (Exception error) {
         respond(command, null, error);
       }
     }
     System.exit(0);
   }
 
-  static CompletionStage<Integer> run(JsonNode command) {
+  static CompletionStage<Integer> run(JsonNode command) throws Exception {
     switch (command.get("kind").asText()) {
       case "setup" -> runOnEveryNode(command);
+      case "reset-snitch" -> resetSnitch(command.get("address").asText());
       case "open" -> open(command);
       case "close" -> close();
       default -> { return send(command); }
@@ -78,6 +81,18 @@ public class Gateway {
       for (var node : nodes)
         session.execute(SimpleStatement.newInstance(cql.asText())
             .setNode(node).setConsistencyLevel(ConsistencyLevel.ALL).setTimeout(Duration.ofSeconds(30)));
+  }
+
+  /** Replaces the node's dynamic snitch, which would remember an earlier trial for ten minutes. */
+  static void resetSnitch(String address) throws Exception {
+    var url = new JMXServiceURL("service:jmx:rmi:///jndi/rmi://" + address + ":7199/jmxrmi");
+    try (var connector = JMXConnectorFactory.connect(url)) {
+      connector.getMBeanServerConnection().invoke(
+          new ObjectName("org.apache.cassandra.db:type=StorageService"),
+          "updateSnitch",
+          new Object[] {"PropertyFileSnitch", true, null, null, null},
+          new String[] {"java.lang.String", "java.lang.Boolean", "java.lang.Integer", "java.lang.Integer", "java.lang.Double"});
+    }
   }
 
   /** Each trial has new sessions, because a session remembers requests without a response. */

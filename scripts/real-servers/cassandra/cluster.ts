@@ -32,7 +32,9 @@ export const withCassandraCluster: WithCluster = async (firstPlan, hosts, _log, 
       // A table remembers its read latencies for minutes, and they decide when it speculates.
       const keyspace = `trial_${Date.now()}`;
       const setup = { kind: "setup", addresses, statements: listSetupStatements(keyspace, plan) };
-      await gateways.runUntilSuccess(plan.workload.clientZones[0]!, setup);
+      const resets = addresses.map((address) => ({ kind: "reset-snitch", address }));
+      for (const command of [setup, ...resets])
+        await gateways.runUntilSuccess(plan.workload.clientZones[0]!, command);
       return gateways.open(plan, { addresses, keyspace });
     },
   });

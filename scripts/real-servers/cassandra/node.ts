@@ -63,6 +63,11 @@ export function createNode(
     `-javaagent:${serverFolder}/${agent}`,
     "-Dio.netty.tryReflectionSetAccessible=true",
     "-Dchronicle.analytics.disable=true",
+    // Only the hosts of the private network can reach this port.
+    ...["port=7199", "authenticate=false", "ssl=false"].map(
+      (option) => `-Dcom.sun.management.jmxremote.${option}`,
+    ),
+    `-Djava.rmi.server.hostname=${host.ip}`,
     "-Dcassandra-foreground=yes",
     `-Dcassandra.storagedir=${directory}`,
     ...["-cp", `${directory}:${serverFolder}/*`, "org.apache.cassandra.service.CassandraDaemon"],

@@ -69,6 +69,7 @@ export const targetPlaces = (
   name: spec.kind,
   about,
   ...toSimTimes(spec),
+  ...(spec.message !== undefined && { message: spec.message }),
   machines: [],
   zones: [],
   begin: (world) => assertPlacesExist(world, places),

@@ -28,11 +28,16 @@ export const packetLoss = (
   options: Omit<PacketLoss, "kind" | "share"> & { readonly share?: number },
 ): PacketLoss => parseFaultSpec(packetLossKind, options);
 
+/** Total loss acts as a network partition, and the loss of one kind of message is not a link's. */
+export const isRandomLoss = ({ share, message }: PacketLoss): boolean =>
+  share > 0 && share < 1 && message === undefined;
+
 export const packetLossFault = (spec: PacketLoss): Fault => ({
   ...targetLinks(spec),
   filter(from, to, delivery, random, _now, message) {
-    if (affectsMessage(spec, from, to, message) && drawFaultChance(spec.share, random))
-      delivery.drop = true;
+    if (!affectsMessage(spec, from, to, message)) return;
+    if (isRandomLoss(spec)) delivery.isLossy = true;
+    if (drawFaultChance(spec.share, random)) delivery.drop = true;
   },
 });
 

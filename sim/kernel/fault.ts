@@ -24,6 +24,8 @@ export interface DeliveryVerdict {
   reset?: boolean;
   /** If true, a datagram arrives even if its receiver has restarted since it was sent. */
   acrossRestarts?: boolean;
+  /** If true, the link loses packets at random, so a connection simulates its congestion window. */
+  isLossy?: boolean;
 }
 
 /**
@@ -94,11 +96,14 @@ export interface Fault {
   readonly position?: number;
   /** What the run counts. By default, the messages that `filter` changes, or else 1 for `begin`. */
   readonly affects?: MachineEffect;
+  /** The only kind of message that `filter` affects. A packet can hold other kinds too. */
+  readonly message?: string;
   begin?(world: FaultActions): void;
   end?(world: FaultActions): void;
   /**
    * Called for every message sent while the fault is active. It updates `verdict` with the fault's
-   * effect. `message` is the message's kind, and is absent for the end of a connection.
+   * effect. `message` is the message's kind, and is absent for acknowledgments and the end of a
+   * connection.
    */
   filter?(
     from: Endpoint,

@@ -238,6 +238,11 @@ export interface Role<State, Message extends AnyMessage, DiskRecord, Setup> {
    */
   getStreamStep?(message: Message): "open" | "continue" | undefined;
   /**
+   * Marks roles that each open their own connection to the other, and only send on it. Their responses
+   * carry no TCP acknowledgments, so packet loss slows them more.
+   */
+  readonly hasOneWayConnections?: true;
+  /**
    * Marks a role that only opens connections. A server that responds to it directly is a shortcut
    * for the path of the request, so that connection is not half-open after the role restarts.
    */

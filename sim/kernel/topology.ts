@@ -1,3 +1,4 @@
+import type { ModelVersion } from "./model-version.ts";
 import type { Distribution } from "./random/distribution.ts";
 import type { Address, AnyMessage, AnyRole, Role } from "./role.ts";
 import type { Duration } from "./time.ts";
@@ -47,6 +48,7 @@ export interface NetworkSpec {
   readonly bandwidth?: number;
   /** If omitted, every message is a datagram, which faults can lose, duplicate and reorder. */
   readonly connections?: ConnectionSpec | undefined;
+  readonly modelVersion?: ModelVersion;
 }
 
 /** Makes roles communicate over TCP connections. */

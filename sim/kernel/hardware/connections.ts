@@ -6,18 +6,19 @@
  * A role learns of a break from a notice, which stands for TCP's FIN or RST. Breaks are numbered,
  * and a notice carries its break's number, so that a role ignores one about an earlier connection.
  *
- * Handshakes and acknowledgments are not simulated. A healthy link bypasses this class, so a run
- * without faults has the same events as with datagrams.
+ * Handshakes are not simulated, and only `lossy-connections.ts` adds acknowledgments. A healthy link
+ * bypasses this class, so a run without faults has the same events as with datagrams.
  */
 
 import type { Fault } from "../fault.ts";
 import { eventKinds, noticeFlag } from "../pending-events.ts";
 import type { AnyMessage } from "../role.ts";
 import type { Run } from "../run.ts";
-import { ms, seconds } from "../time.ts";
+import { ms } from "../time.ts";
 import type { ConnectionSpec } from "../topology.ts";
 import type { Link } from "./link.ts";
 import type { Machine } from "./machine.ts";
+import { backOff, minRetransmissionTimeout } from "./round-trip-estimator.ts";
 import {
   markBroken,
   poolsConnections,
@@ -27,17 +28,12 @@ import {
   type Wire,
 } from "./socket.ts";
 
-/** Linux's TCP_RTO_MIN and TCP_RTO_MAX. */
-const minRetransmissionTimeout = ms(200);
-const maxRetransmissionTimeout = seconds(120);
 /** The time that 15 retransmissions take, which is Linux's default for `tcp_retries2`. */
 const defaultTimeout = ms(924_600);
-/** More doublings would exceed the maximum retransmission timeout anyway. */
-const maxBackoffDoublings = 10;
 
 export class Connections {
-  private readonly run: Run;
-  private readonly wire: Wire;
+  protected readonly run: Run;
+  protected readonly wire: Wire;
   private readonly timeout: number;
   private readonly halfOpenResponses: boolean;
   /** The segments that have to open a connection, by the queue slot of their deadline. */
@@ -54,7 +50,7 @@ export class Connections {
     this.halfOpenResponses = halfOpenResponses;
   }
 
-  send(link: Link, message: AnyMessage, delay: number): void {
+  send(link: Link, message: AnyMessage, delay: number, bytes: number): void {
     const socket = link.socket ?? this.open(link);
     if (socket.isResponsePath && socket.needsNotice && link.to.machine.isListening) {
       // The restarted client has opened a new connection, which the response uses.
@@ -62,8 +58,22 @@ export class Connections {
       socket.lastBreakNoticed = socket.lastBreakSent = socket.lastBreak;
     }
     const { now, current } = this.run;
-    const segment: Segment = { message, sentAt: now, cause: current, delay, arrival: undefined };
+    const segment: Segment = {
+      message,
+      bytes,
+      sentAt: now,
+      cause: current,
+      delay,
+      arrival: undefined,
+    };
     socket.oneWayDelay = socket.peer.oneWayDelay = Math.max(1, delay);
+    this.sendSegment(socket, segment);
+  }
+
+  protected sendSegment(socket: Socket, segment: Segment): void {
+    const { link } = socket;
+    const { message, delay } = segment;
+    const { now, current } = this.run;
     const streamStep = link.from.role.getStreamStep?.(message);
     if (streamStep !== undefined) {
       if (streamStep === "open") this.discardQueue(link, socket.stream);
@@ -164,14 +174,14 @@ export class Connections {
   }
 
   /** Sends one segment after `sendAfter` µs. Returns true if the peer's OS accepts it. */
-  private transmit(socket: Socket, segment: Segment, sendAfter: number): boolean {
+  protected transmit(socket: Socket, segment: Segment, sendAfter: number): boolean {
     const { link } = socket;
     const { machine } = link.to;
     if (!machine.hasPower || !link.to.present) {
       link.blockedBy = machine.hasPower ? undefined : machine.stoppedBy[0];
       return false;
     }
-    const { drop, reset, delay } = this.wire.applyFaults(link, segment.message.kind);
+    const { drop, reset, delay } = this.wire.applyFaults(link, segment.message.kind, segment.kinds);
     if (drop) return false;
     if (reset) {
       this.reset(socket);
@@ -199,7 +209,7 @@ export class Connections {
   }
 
   /** Retransmits every lost segment. */
-  private recover(socket: Socket, sendAfter: number): void {
+  protected recover(socket: Socket, sendAfter: number): void {
     const { backlog } = socket;
     for (const segment of backlog) {
       if (segment.arrival === undefined && !socket.hasUnnoticedBreak)
@@ -212,6 +222,11 @@ export class Connections {
   private releaseArrived(socket: Socket): void {
     const firstLost = socket.backlog.findIndex(({ arrival }) => arrival === undefined);
     const arrived = socket.backlog.splice(0, firstLost === -1 ? socket.backlog.length : firstLost);
+    this.deliver(socket, arrived);
+    this.stopTimer(socket);
+  }
+
+  protected deliver(socket: Socket, arrived: readonly Segment[]): void {
     // The peer must learn that the old connection is gone before it reads from the new one.
     if (socket.peer.needsNotice) this.queueNotice(socket.peer, arrived[0]!.arrival!);
     socket.isEstablished = socket.peer.isEstablished = true;
@@ -225,7 +240,6 @@ export class Connections {
       if (now > sentAt) this.wire.recordHold(slot, blockedBy, now - sentAt);
       if (delayedUntil > now) this.wire.recordHold(slot, delayedBy, delayedUntil - now);
     }
-    this.stopTimer(socket);
   }
 
   /** Breaks a connection in the middle of the path, which notifies both ends. */
@@ -248,7 +262,7 @@ export class Connections {
     this.refresh(socket);
   }
 
-  private timeOut(socket: Socket): void {
+  protected timeOut(socket: Socket): void {
     socket.isClosing = false;
     if (socket.backlog.length === 0) return this.refresh(socket);
     this.close(socket, true, socket.link.blockedBy);
@@ -280,7 +294,7 @@ export class Connections {
     return this.wire.queue(link, link.lastArrival, message, flags);
   }
 
-  private discardBacklog(socket: Socket): void {
+  protected discardBacklog(socket: Socket): void {
     this.discardQueue(socket.link, socket);
     this.discardQueue(socket.link, socket.stream);
   }
@@ -292,7 +306,7 @@ export class Connections {
   }
 
   /** Updates the timers and the `isHealthy` flags of both ends after a change. */
-  private refresh(socket: Socket): void {
+  protected refresh(socket: Socket): void {
     this.refreshEnd(socket);
     this.refreshEnd(socket.peer);
   }
@@ -300,7 +314,7 @@ export class Connections {
   private refreshEnd(socket: Socket): void {
     const { link, backlog, stream } = socket;
     socket.isClosing &&= socket.peer.needsNotice;
-    const isStalled = backlog.length > 0 || stream.backlog.length > 0;
+    const isStalled = backlog.length > 0 || stream.backlog.length > 0 || !!socket.flow;
     link.isHealthy = socket.isEstablished && !isStalled && !socket.hasUnnoticedBreak;
     if (stream.backlog.length > 0 && stream.timer === undefined) this.startTimer(socket, stream);
     if (backlog.length === 0 && !socket.isClosing) return this.stopTimer(socket);
@@ -311,19 +325,18 @@ export class Connections {
 
   private startTimer(socket: Socket, queue: RetransmissionQueue, deadline = Infinity): void {
     const { pending, now, current } = this.run;
-    const backoff = 1 << Math.min(queue.retransmissions, maxBackoffDoublings);
-    const retransmissionTimeout = (minRetransmissionTimeout + 2 * socket.oneWayDelay) * backoff;
-    const due = Math.min(now + Math.min(retransmissionTimeout, maxRetransmissionTimeout), deadline);
+    const timeout = minRetransmissionTimeout + 2 * socket.oneWayDelay;
+    const due = Math.min(now + backOff(timeout, queue.retransmissions), deadline);
     queue.timer = pending.add(due, eventKinds.retransmit, socket.link.index, current);
   }
 
-  private stopTimer(queue: RetransmissionQueue): void {
+  protected stopTimer(queue: RetransmissionQueue): void {
     if (queue.timer !== undefined) this.run.pending.queue.cancel(queue.timer);
     queue.timer = undefined;
     queue.retransmissions = 0;
   }
 
-  private getTimeout({ link: { from } }: Socket): number {
+  protected getTimeout({ link: { from } }: Socket): number {
     return from.role.connectionTimeout?.(from.setup) ?? this.timeout;
   }
 }

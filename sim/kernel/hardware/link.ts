@@ -54,6 +54,8 @@ export class Link {
   socket: Socket | undefined;
   /** True if the connection is established and has no lost message to retransmit. */
   isHealthy = false;
+  /** True if the latest packet was exposed to random loss. */
+  isLossy = false;
   /** The number of times that the messages in flight were lost with their connection. */
   resets = 0;
   /** The faults, if any, behind the latest lost packet and the latest broken connection. */

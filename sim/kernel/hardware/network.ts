@@ -9,6 +9,7 @@
 
 import { InvariantViolation } from "../assert.ts";
 import type { DeliveryVerdict, Fault } from "../fault.ts";
+import { predates } from "../model-version.ts";
 import { acrossRestartsFlag, duplicateFlag, eventKinds, unorderedFlag } from "../pending-events.ts";
 import type { RandomStream } from "../random/random.ts";
 import type { Address, AnyMessage } from "../role.ts";
@@ -20,6 +21,7 @@ import type { NetworkSpec } from "../topology.ts";
 import { traceCodes } from "../trace/trace.ts";
 import { Connections } from "./connections.ts";
 import { isLoopback, Link, LinkDelays } from "./link.ts";
+import { LossyConnections } from "./lossy-connections.ts";
 import type { Machine } from "./machine.ts";
 import type { Segment, Wire } from "./socket.ts";
 
@@ -70,6 +72,7 @@ export class Network implements Wire {
     unordered: false,
     reset: false,
     acrossRestarts: false,
+    isLossy: false,
   };
 
   constructor(run: Run, spec: NetworkSpec, registry: RoleRegistry, mayMiss: boolean) {
@@ -78,13 +81,15 @@ export class Network implements Wire {
     this.mayMiss = mayMiss;
     this.delays = new LinkDelays(spec);
     this.bandwidth = spec.bandwidth ?? 0;
-    this.connections = spec.connections && new Connections(run, this, spec.connections);
+    const Transport = predates(spec.modelVersion, "0.8.0") ? Connections : LossyConnections;
+    this.connections = spec.connections && new Transport(run, this, spec.connections);
   }
 
   send(from: RoleInstance, to: Address, message: AnyMessage, bytes: number): void {
     const link = from.links.get(to) ?? this.connect(from, to);
     this.sent++;
-    this.bytes += bytes || (message.payloadBytes ?? 0);
+    const size = bytes || (message.payloadBytes ?? 0);
+    this.bytes += size;
     const { now, draws } = this.run;
     if (link === undefined || !link.to.present) return this.onUnknownAddress(from, to, message);
     if (link.loopback) {
@@ -98,7 +103,7 @@ export class Network implements Wire {
     if (now === 0 && from.machine.bootsInstantly) arrival = now;
     const hasFilters = this.filters.length > 0;
     if (this.connections !== undefined && (hasFilters || !link.isHealthy))
-      return this.connections.send(link, message, arrival - now);
+      return this.connections.send(link, message, arrival - now, size);
     if (hasFilters) return this.sendFiltered(link, arrival, message);
     if (arrival < link.lastArrival) arrival = link.lastArrival;
     link.lastArrival = arrival;
@@ -192,7 +197,8 @@ export class Network implements Wire {
       if (pending.isMessage(slot)) count++;
     };
     for (const { socket } of this.links)
-      count += (socket?.backlog.length ?? 0) + (socket?.stream.backlog.length ?? 0);
+      for (const queue of [socket, socket?.stream, socket?.flow])
+        count += queue?.backlog.length ?? 0;
     pending.queue.forEach(countIfMessage);
     for (const { held } of this.registry.machines.values())
       for (const { slot } of held) countIfMessage(slot);
@@ -222,7 +228,7 @@ export class Network implements Wire {
     for (let copy = 0; copy < verdict.copies; copy++) this.copy(link, arrival, message);
   }
 
-  applyFaults(link: Link, message?: string): DeliveryVerdict {
+  applyFaults(link: Link, message?: string, kinds?: readonly string[]): DeliveryVerdict {
     const { from, to } = link;
     const { verdict } = this;
     verdict.drop = false;
@@ -232,6 +238,7 @@ export class Network implements Wire {
     verdict.unordered = false;
     verdict.reset = false;
     verdict.acrossRestarts = false;
+    verdict.isLossy = false;
     const sender = from.machine.endpoint;
     const receiver = to.machine.endpoint;
     for (const scheduled of this.filters) {
@@ -241,7 +248,8 @@ export class Network implements Wire {
       const wasReset: boolean = verdict.reset === true;
       // A fault is credited with a message even if an earlier one has dropped it too.
       verdict.drop = verdict.reset = false;
-      if (fault.filter) fault.filter(sender, receiver, verdict, random, this.run.now, message);
+      const kind = kinds?.find((each) => each === fault.message) ?? message;
+      if (fault.filter) fault.filter(sender, receiver, verdict, random, this.run.now, kind);
       else fault.judge?.(sender, receiver, verdict, random, this.run.now);
       // A connection discards duplicates.
       const isCopied = verdict.copies > copies && this.connections === undefined;
@@ -256,6 +264,7 @@ export class Network implements Wire {
       verdict.drop ||= wasDropped;
       verdict.reset ||= wasReset;
     }
+    link.isLossy = verdict.isLossy;
     return verdict;
   }
 

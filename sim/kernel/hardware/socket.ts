@@ -1,11 +1,12 @@
 import type { DeliveryVerdict, Fault } from "../fault.ts";
 import type { AnyMessage, DisconnectReason } from "../role.ts";
 import type { Link } from "./link.ts";
+import type { PacketFlow } from "./packet-flow.ts";
 
 /** The operations that connections need from the network below them. */
 export interface Wire {
   /** Returns the active faults' decision about one packet. It is valid until the next call. */
-  applyFaults(link: Link, message?: string): DeliveryVerdict;
+  applyFaults(link: Link, message?: string, kinds?: readonly string[]): DeliveryVerdict;
   findReverseLink(link: Link): Link;
   /** Schedules a message's arrival and returns the event's slot. */
   queue(link: Link, arrival: number, message: unknown, flags: number): number;
@@ -16,6 +17,9 @@ export interface Wire {
 /** A message that a socket has accepted but that is not yet on its way to the receiving role. */
 export interface Segment {
   readonly message: AnyMessage;
+  readonly bytes: number;
+  /** Set if the segment stands for a packet, which can hold messages of several kinds. */
+  readonly kinds?: readonly string[];
   readonly sentAt: number;
   /** The number of the event that sent the message. */
   readonly cause: number;
@@ -64,6 +68,8 @@ export class Socket {
   retransmissions = 0;
   /** The dedicated connection of `Role.getStreamStep`. It breaks together with this one. */
   readonly stream: RetransmissionQueue = { backlog: [], timer: undefined, retransmissions: 0 };
+  /** Carries the stream, or the messages that use no pool, while the link loses packets at random. */
+  flow: PacketFlow | undefined;
 
   constructor(link: Link) {
     this.link = link;

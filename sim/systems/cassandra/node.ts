@@ -185,6 +185,7 @@ export const node: Role<NodeState, CassandraMessage, CassandraRecord, NodeSetup>
   connectionTimeout: ({ config }) => config.internodeTcpUserTimeout,
   poolsConnections: (_setup, _self, message) => "reconnects" in message,
   onDisconnect: onNodeDisconnect,
+  hasOneWayConnections: true,
 
   start(self, setup, disk, at, effects) {
     const { records, restarted } = disk;

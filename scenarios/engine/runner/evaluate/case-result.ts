@@ -34,6 +34,7 @@ import { type CaseVerdict, runFinalChecks } from "./case-verdict.ts";
 import { listFaultEffects, listFaultWarnings } from "./fault-effects.ts";
 import { createOutageScopes, listNetworkSides } from "./outage-scopes.ts";
 import { listOverdueFindings } from "./overdue-findings.ts";
+import { listPacketLossWarnings } from "./packet-loss-warning.ts";
 import { countMissedEntries } from "./required-expectations.ts";
 import { summarizeCase } from "./result-summary.ts";
 import { collectSystemMetrics, measureCase, measureFinalCopies } from "./run-metrics.ts";
@@ -226,6 +227,7 @@ export function buildCaseResult(
     ...(assembled.deployment.warnings ?? []),
     ...faultWarnings,
     ...listNetworkWarnings(network, schedule),
+    ...listPacketLossWarnings(assembled),
     ...listFaultWarnings(assembled, faultEffects),
     ...(assembled.readWarnings ?? []),
     ...readWarnings,

@@ -70,6 +70,8 @@ export interface Assembled {
   deployment: Deployment;
   placements: readonly Placement[];
   readonly network: NetworkSpec;
+  /** True if a server or driver sends its requests through connection pools. */
+  readonly hasPools?: boolean;
   readonly draws?: Scenario["draws"];
   /** The enabled faults, with targets resolved to machines and zones, which may split or merge them. */
   readonly schedule: readonly FaultSpec[];
@@ -192,7 +194,10 @@ export function assemble(
       modelVersion,
     ),
   ];
-  const network = buildNetworkSpec(topology, deployment);
+  const network = {
+    ...buildNetworkSpec(topology, deployment),
+    ...(modelVersion && { modelVersion }),
+  };
   validateExpectations(expect);
 
   const drawBudget =
@@ -221,6 +226,7 @@ export function assemble(
     clientGroups,
     readWarnings,
     ...inputs,
+    hasPools: deployment.placements.some(({ role }) => role.poolsConnections === true),
     regions,
     steps: listTimeline(scenario, scenarioCase).filter(isStep),
     phases,

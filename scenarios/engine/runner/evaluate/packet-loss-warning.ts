@@ -1,0 +1,28 @@
+import { isRandomLoss } from "../../../../sim/faults/packet-loss.ts";
+import { predates } from "../../../../sim/kernel/model-version.ts";
+import type { Assembled } from "../prepare/assemble.ts";
+
+const heavyLoss = 0.1;
+
+/** Random faults look for bugs and predict no latency, so they cause no warning. */
+export function listPacketLossWarnings({
+  network,
+  hasPools,
+  schedule,
+  origins,
+  writtenFaults = 0,
+  modelVersion,
+}: Assembled): readonly string[] {
+  if (network.connections === undefined || predates(modelVersion, "0.8.0")) return [];
+  const hasHeavyLoss = schedule.some(
+    (spec) =>
+      spec.kind === "packet-loss" &&
+      isRandomLoss(spec) &&
+      spec.share > heavyLoss &&
+      (origins?.get(spec)?.index ?? writtenFaults) < writtenFaults,
+  );
+  if (!hasHeavyLoss || !hasPools) return [];
+  return [
+    "Simulated connection pools need no handshakes and recover lost packets early. Above 10% packet loss, expect more slow or failed requests on real servers.",
+  ];
+}

@@ -112,7 +112,9 @@ test("a killed or restarted node causes no timeouts, and a silent one only a few
   t.deepEqual(run([restart(outage)], 7).failed, []);
   for (const silence of [crash, pause]) {
     const { failed } = run([silence(outage)], 7);
-    t.deepEqual(listErrors(failed), ["time-out"]);
+    // A rebooted machine resets the connection of a request that is still waiting.
+    const duringOutage = failed.filter(({ completed = 0 }) => completed < outage.until);
+    t.deepEqual(listErrors(duringOutage), ["time-out"]);
     // One request in flight is enough for each of the three sessions to prefer the other replicas.
     t.true(failed.length <= 6, `${failed.length}`);
   }

@@ -22,7 +22,8 @@ cases:
 test("a read at EACH_QUORUM does not speculate", async (t) => {
   const [usual, without] = await measureServed("EACH_QUORUM");
   t.is(usual, without);
-  t.true(usual! < 0.7);
+  // The snitch avoids the replica once the first read has timed out.
+  t.true(usual! < 0.85, `${usual}`);
 });
 
 test("a read at QUORUM speculates, and so does a replay of 0.6.0 at EACH_QUORUM", async (t) => {

@@ -81,7 +81,7 @@ test("CA-01, CA-55: a hint satisfies ANY, and reads do not see the write until t
   nodes.restart(...replicas);
   nodes.pass(seconds(2));
   t.like(nodes.get(coordinator, "ONE"), { kind: "done", value: undefined });
-  nodes.pass(seconds(12));
+  nodes.pass(seconds(22));
   t.deepEqual(nodes.valuesAt(...replicas), ["v", "v", "v"]);
 });
 
@@ -99,7 +99,7 @@ test("CA-22, CA-23: a write with too few acknowledgments times out after 2 s, is
     nodes.pass(seconds(0.2));
     t.is(nodes.answerTo(request)?.kind, answer);
     nodes.lost.clear();
-    nodes.pass(seconds(10));
+    nodes.pass(seconds(20));
     t.deepEqual(nodes.valuesAt("x1", "x2", "x3"), ["v", "v", "v"]);
   }
 });

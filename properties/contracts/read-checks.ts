@@ -18,7 +18,7 @@ export interface ReadChecks {
   explainStaleReads?(run: RunConditions): string | undefined;
   /** Explains why the final reads may miss a write that a replica has, if they may. */
   explainWeakFinalReads?(run: RunConditions): string | undefined;
-  /** Names the parts that the model lacks and that would have changed this run's reads. */
+  /** Names the ways in which the real system would have served this run's requests differently. */
   listReadWarnings?(run: RunConditions): readonly string[];
   /** Defaults to an index of whole items on each attribute that the workload queries. */
   listIndexes?(run: RunConditions): readonly IndexDefinition[];

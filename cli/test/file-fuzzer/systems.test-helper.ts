@@ -61,7 +61,13 @@ const tunedSettings: Readonly<Record<string, readonly FileData[]>> = {
     { lagProfile: "measured" },
     { gsiDelay: "20ms", gsiDelayP99: "300ms" },
   ],
-  cassandra: [{ clockError: "0ms" }, { hinted_handoff_enabled: false }, { commitlogSync: "batch" }],
+  cassandra: [
+    { clockError: "0ms" },
+    { hinted_handoff_enabled: false },
+    { commitlogSync: "batch" },
+    { hinted_handoff_throttle: "16KiB", hints_flush_period: "1s" },
+    { restartTime: "3s", gossipSettleRounds: 2 },
+  ],
   mongodb: [
     { electionTimeoutMillis: 3_000 },
     { retryWrites: false },

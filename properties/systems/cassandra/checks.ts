@@ -39,7 +39,9 @@ import { cassandraUnavailableIsJustified } from "./invariants/cassandra-unavaila
 import { cassandraWritesMeetConsistencyLevel } from "./invariants/cassandra-writes-meet-consistency-level.ts";
 import { recordCassandra } from "./metrics.ts";
 import { recordReplicaLag } from "./replica-lag.ts";
+import { listRestartWarnings } from "./restart-warning.ts";
 import { computeQuorum } from "./rules/quorums.ts";
+import { listSettledStates, recordSettledRows } from "./settled-rows.ts";
 import { findStalenessCause } from "./staleness-cause.ts";
 import { cassandraTiming } from "./timing.ts";
 import { getTracker } from "./tracking/cluster-tracker.ts";
@@ -183,9 +185,10 @@ export const cassandraChecks: SystemChecks = withEstimatedDeadlines({
   recorders: (loadEnds, permanent) => [
     recordCassandra(),
     recordDiskBacklog(node),
+    recordSettledRows(loadEnds),
     recordReplicaLag(loadEnds, permanent),
   ],
-  copies: (world) => describeCassandraCopies(world.instancesOf(node)),
+  copies: (world) => describeCassandraCopies(listSettledStates(world)),
   locateItems(world) {
     const nodes = world.instancesOf(node);
     const state = (nodes.find(({ up }) => up) ?? nodes[0])?.state;
@@ -210,6 +213,7 @@ export const cassandraChecks: SystemChecks = withEstimatedDeadlines({
     );
     return computeQuorum(level, factors, 0).total;
   },
+  listReadWarnings: listRestartWarnings,
   explainStaleReads: findStalenessCause,
   // A table with a counter column cannot have an index.
   listIndexes: ({ workloads }) => listQueriedIndexes(workloads, false),

@@ -38,7 +38,7 @@ answer:
     - case: DynamoDB
       text: A replica that cannot reach the others must either reject requests (CP) or risk stale results (AP).
     - case: Cassandra ONE
-      text: At any level, Cassandra's driver sends requests to unreachable nodes until it detects the partition.
+      text: At any level, Cassandra's driver can send a third of the minority's requests to unreachable nodes.
 headline: [DynamoDB, Dynamo R1W1]
 picture: partition
 metrics: [majorityWritesNotServed, minorityWritesNotServed, staleReads]

@@ -4,7 +4,7 @@ import { lognormal } from "../../kernel/random/distribution.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { Deployment, MembershipChange, Plan, System } from "../../kernel/system.ts";
 import { type Duration, ms } from "../../kernel/time.ts";
-import { place } from "../../kernel/topology.ts";
+import { place, withInstantBoot } from "../../kernel/topology.ts";
 import type { SecondaryIndex } from "../../parts/items/secondary-index.ts";
 import { describeMachine } from "../../parts/settings/machine-settings.ts";
 import { resolveAliases } from "../../parts/settings/resolve-aliases.ts";
@@ -25,7 +25,7 @@ import {
   withImpliedLayout,
 } from "./settings.ts";
 import { estimateRoundTrips, withStartupTimes } from "./startup.ts";
-import type { Cluster, NodeLocation, NodeSetup } from "./state.ts";
+import { type Cluster, type NodeLocation, type NodeSetup, predatesMeasurements } from "./state.ts";
 
 const { shown: listSettings, changed: parseSettings } = settingTexts<Config>(
   settings,
@@ -123,7 +123,10 @@ function deploy(plan: Plan, given: Config, indexes: readonly SecondaryIndex[]): 
     ...(config.restartTime > 0 && {
       restartTimes: Object.fromEntries(members.map((name) => [name, config.restartTime])),
     }),
-    machines: [...storage, ...drivers],
+    machines: withInstantBoot(
+      [...storage, ...drivers],
+      plan.warmStart && !predatesMeasurements({ setup }),
+    ),
     placements: [
       ...storage.map(({ name: address, zone }) =>
         place({

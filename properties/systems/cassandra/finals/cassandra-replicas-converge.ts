@@ -7,6 +7,7 @@ import type { NodeState } from "../../../../sim/systems/cassandra/state.ts";
 import { defineFinalCheck, type Finding } from "../../../contracts/property.ts";
 import { describeRow, listReplicaCounts } from "../copies.ts";
 import { dropPurgeable } from "../rules/last-write-wins.ts";
+import { listSettledStates } from "../settled-rows.ts";
 
 /**
  * Compares only the current replicas of each key, because former replicas keep stale rows.
@@ -35,6 +36,7 @@ export const cassandraReplicasConverge = defineFinalCheck({
     const { state } = views[0]!;
     const purgeBefore = Math.max(...views.map(({ clock }) => clock)) - state.setup.config.gcGrace;
     const replicaCounts = listReplicaCounts(state.setup);
+    const settled = new Map(listSettledStates(world).map(({ state }) => [state.self, state.rows]));
     for (const key of keys) {
       const replicas = getReplicas(state, key);
       const misplaced = checkPlacement(replicas, replicaCounts, state);
@@ -42,9 +44,8 @@ export const cassandraReplicasConverge = defineFinalCheck({
         return broken(`${key} is placed on ${replicas.join(", ")}: ${misplaced}`);
       const rows = replicas.map(
         (address) =>
-          describeRow(
-            dropPurgeable(world.at(address, node)?.state.rows.get(key) ?? emptyRow, purgeBefore),
-          ) || "missing",
+          describeRow(dropPurgeable(settled.get(address)?.get(key) ?? emptyRow, purgeBefore)) ||
+          "missing",
       );
       const differingIndex = rows.findIndex((row) => row !== rows[0]);
       if (differingIndex !== -1)

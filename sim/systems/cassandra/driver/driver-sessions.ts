@@ -13,7 +13,11 @@ const maxFailures = 4_096;
 /** advanced.connection.max-requests-per-connection */
 const maxInFlight = 1_024;
 /** Assumption: the payload that fits into the send buffer of a lightly used Linux socket. */
-const sendBufferSize = 64 << 10;
+const initialSendBuffer = 64 << 10;
+/** net.ipv4.tcp_wmem */
+const maxSendBuffer = 4 << 20;
+/** Ten segments (RFC 6928) */
+const initialWindow = 14_480;
 /** The approximate size of a prepared statement's frame, without its values. */
 const requestOverhead = 70;
 
@@ -24,8 +28,10 @@ export const isAtRequestLimit = (state: DriverState, { inFlight }: NodeLoad): bo
  * A heartbeat's timeout starts, and an orphan counts, only once the socket has accepted the request
  * (ChannelHandlerRequest, CqlRequestHandler). A full buffer therefore keeps a silent node in use.
  */
-export const isSendBufferFull = (state: DriverState, { bufferedBytes }: NodeLoad): boolean =>
-  bufferedBytes > sendBufferSize && !predatesMeasurements(state);
+export const isSendBufferFull = (
+  state: DriverState,
+  { bufferedBytes, sendBufferSize }: NodeLoad,
+): boolean => bufferedBytes > sendBufferSize && !predatesMeasurements(state);
 
 export function emptySendBuffer(load: NodeLoad): void {
   load.bufferedBytes = load.unwritten = 0;
@@ -35,6 +41,7 @@ const createLoad = (): NodeLoad => ({
   inFlight: 0,
   orphans: 0,
   bufferedBytes: 0,
+  sendBufferSize: initialSendBuffer,
   unwritten: 0,
   lastResponseAt: Number.NEGATIVE_INFINITY,
   previousResponseAt: Number.NEGATIVE_INFINITY,
@@ -60,6 +67,10 @@ export function noteSent(
   inFlight.set(request, { node, isOrphan: false });
   const load = loads.get(node)!;
   load.inFlight += 1;
+  // The buffer grows with the congestion window, which reaches twice the largest burst
+  // (tcp_sndbuf_expand, tcp_is_cwnd_limited).
+  const grown = Math.min(maxSendBuffer, (initialSendBuffer * 2 * bytes) / initialWindow);
+  load.sendBufferSize = Math.max(load.sendBufferSize, grown);
   load.bufferedBytes += bytes + requestOverhead;
   if (isSendBufferFull(state, load)) load.unwritten += 1;
 }

@@ -33,6 +33,7 @@ export interface NodeLoad {
   orphans: number;
   /** The size of the requests since the node last responded, which fill the socket's send buffer. */
   bufferedBytes: number;
+  sendBufferSize: number;
   /** The requests that did not fit into that buffer. */
   unwritten: number;
   lastResponseAt: number;

@@ -13,7 +13,7 @@ import { cassandra } from "../cassandra.ts";
 
 async function run(text: string, seeds = [1]) {
   const scenario = await parseScenario(text);
-  return seeds.map((seed) => {
+  const [first, ...others] = seeds.map((seed) => {
     let load: Operation[] = [];
     const { cases } = runScenario(scenario, {
       seed,
@@ -25,6 +25,7 @@ async function run(text: string, seeds = [1]) {
     const broken = result.properties.filter((it) => it.verdict === "broken").map((it) => it.name);
     return { ...result, load, broken, get: (name: string) => result.measures[name]!.value };
   });
+  return [first!, ...others] as const;
 }
 
 const median = (values: number[]) =>
@@ -118,7 +119,7 @@ test.serial("random faults keep their quick restarts, also after shrinking", asy
   );
   for (const [scenario, rounds] of [
     [written, 8],
-    [{ ...written, swarm: {} }, 0],
+    [{ ...written, swarm: { intensity: 1 } }, 0],
   ] as const) {
     const assemble = (each: typeof written) =>
       prepare(each, { seed: 1, changes: {} })[0]!.assembled;

@@ -14,6 +14,7 @@ import { buildQueueHistory } from "./objects/queues.ts";
 import { buildRegisterHistory } from "./objects/registers.ts";
 import { buildSetHistory } from "./objects/sets.ts";
 import { buildTextHistory } from "./objects/texts.ts";
+import { checkRegisterHistory } from "./register-verdict.ts";
 import type { StoredCall, StoredEvent } from "./stored-call.ts";
 import {
   hasOperation,
@@ -126,43 +127,23 @@ export function checkEvents(
   }
   if (resolvedModel === "etcd") throw new FormatError(events[0]!.line, etcdReportRequired);
   if (!hasTimes) throw createMissingTimesError(events[0]!, resolvedModel);
-  const history = buildObjectHistory(resolvedModel, calls, dialect);
+  const isRegister = resolvedModel.endsWith("register");
+  const build = (each: Dialect): ObjectHistory => buildObjectHistory(resolvedModel, calls, each);
+  const history = build(dialect);
   const hasOutcomes = calls.some(({ f: operationName, outcome }) => {
     return (
       outcome === "ok" || (outcome === "fail" && operationName === "cas" && dialect.failuresTell)
     );
   });
   if (!hasOutcomes) return { model, outcome: nothingCompletedVerdict };
-  const outcome = checkObjectHistory(history);
-  const isRegister = resolvedModel.endsWith("register");
-  if (
-    outcome.verdict === "holds" &&
-    isRegister &&
-    !dialect.nilIsAValue &&
-    hasUnexplainedNil(resolvedModel, calls, dialect)
-  ) {
-    const sentence =
-      "it is linearizable if reads of nil are ignored, as in Knossos, but they may show a lost write";
-    return { model, outcome: { ...outcome, verdict: "unknown", sentence } };
-  }
+  const readsNil = calls.some((call) => listReadValues(call).includes(null));
+  const outcome = isRegister
+    ? checkRegisterHistory(history, { dialect, readsNil, build })
+    : checkObjectHistory(history);
   const isObserved = calls.some((call) =>
     observesState(call, { ...dialect, nilIsAValue: isRegister }),
   );
   return { model, outcome: requireObservation(outcome, isObserved) };
-}
-
-/**
- * True if the history is linearizable only when reads of nil are ignored. A read of nil is either
- * an unrecorded result or an empty register, and the file does not say which.
- */
-function hasUnexplainedNil(
-  model: ObjectName,
-  calls: readonly StoredCall[],
-  dialect: Dialect,
-): boolean {
-  if (!calls.some((call) => listReadValues(call).includes(null))) return false;
-  const strict = { ...dialect, initial: undefined, nilIsAValue: true };
-  return checkObjectHistory(buildObjectHistory(model, calls, strict)).verdict !== "holds";
 }
 
 export const emptyHistoryVerdict: ObjectVerdict = {

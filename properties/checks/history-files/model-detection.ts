@@ -27,6 +27,10 @@ const isNamed =
   (call: StoredCall): boolean =>
     names.includes(call.f);
 
+/** A read of one of several registers is invoked with [KEY nil]. Its result is a pair, not a set. */
+const isKeyedRead = ({ f: operationName, asked: argument }: StoredCall): boolean =>
+  operationName === "read" && isList(argument) && argument.length === 2 && argument[1] === null;
+
 /** Tests that identify a model by its operations. The first match wins. */
 const modelDetectors: readonly (readonly [ModelName, (call: StoredCall) => boolean])[] = [
   ["list-append", (call) => hasOperation(call, ["append"])],
@@ -38,6 +42,7 @@ const modelDetectors: readonly (readonly [ModelName, (call: StoredCall) => boole
   ["bank", (call) => call.f === "transfer" || (call.f === "read" && isMap(call.answer))],
   ["cas-register", isNamed("cas")],
   ["register", isNamed("write")],
+  ["register", isKeyedRead],
   ["set", (call) => call.f === "read" && isList(call.answer)],
   ["counter", isNamed("add")],
 ];

@@ -107,7 +107,8 @@ for (const paxosVariant of variants) {
         t.like(nodes.get("x2", "SERIAL"), done(value));
         // Whichever value was read, later reads return the same one.
         nodes.lost.clear();
-        nodes.pass(ms(1));
+        // In v2, x1 keeps the key locked until its write times out.
+        nodes.pass(paxosVariant === "v2" ? seconds(1) : ms(1));
         for (const one of ["x1", "x3"]) t.like(nodes.get(one, "SERIAL"), done(value));
       }
     },

@@ -44,6 +44,7 @@ import type {
   NodeMessage,
 } from "./messages.ts";
 import { accept, prepare } from "./paxos/acceptor.ts";
+import { releaseKeyLocks } from "./paxos/key-locks.ts";
 import { onAccept, onPaxosFound, onPaxosTimer, onPromise } from "./paxos/proposer.ts";
 import { onFound, onRead, onReadTimeOut, onSlowReads } from "./read-path.ts";
 import {
@@ -282,6 +283,7 @@ export const node: Role<NodeState, CassandraMessage, CassandraRecord, NodeSetup>
     } else if (event.kind === "persisted") {
       onPersisted(state, event.record, at, effects);
     }
+    releaseKeyLocks(state, at, effects);
   },
 };
 

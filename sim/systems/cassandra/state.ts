@@ -134,6 +134,8 @@ export interface PaxosCall {
   highest: Ballot;
   /** In the "waiting" stage, the time of the retry. */
   triesAt: LocalTime;
+  /** The call ID of the write that commits the proposal. */
+  commitCall?: number;
 }
 
 /** A logged batch that this node coordinates. */
@@ -286,6 +288,8 @@ export interface NodeState {
   /** Hints by target node, then by ID. Up to 0.7.0, the hints of a row were merged under its key. */
   readonly hints: Map<Address, Map<number | string, StoredHint>>;
   readonly handoff: Handoff;
+  /** In Paxos v2, the requests for each key in order of arrival. The first holds the key's lock. */
+  paxosQueues?: Map<string, PaxosCall[]>;
   readonly peers: Map<Address, Peer>;
   /** The clock for writes that have no client timestamp. */
   readonly clock: TimestampClock;

@@ -137,6 +137,20 @@ for (const paxosVariant of variants) {
   });
 }
 
+test("in v2, a coordinator starts the next request for a key once the previous one has committed", (t) => {
+  const nodes = ready({ paxosVariant: "v2" });
+  nodes.held.add("written x1");
+  const first = nodes.askOnly("x1", putIf("b", "a"));
+  const second = nodes.askOnly("x1", serialRead);
+  nodes.pass(ms(10));
+  t.is(nodes.answerTo(second), undefined);
+  nodes.held.clear();
+  nodes.release();
+  nodes.pass(ms(10));
+  t.like(nodes.answerTo(first), done("b"));
+  t.like(nodes.answerTo(second), done("b"));
+});
+
 test("a delete can have a condition", (t) => {
   const nodes = ready();
   t.like(nodes.ask("x2", { kind: "delete", condition: ifEquals("b") }), refused);

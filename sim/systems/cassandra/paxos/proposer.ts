@@ -17,6 +17,7 @@ import { readLocalRow, storeRow } from "../storage.ts";
 import { createRow, replicateWrite } from "../write-path.ts";
 import { accept, computeProposalBytes, prepare } from "./acceptor.ts";
 import { getBallotTimestamp, nextBallot, noBallot } from "./ballots.ts";
+import { acquireKeyLock } from "./key-locks.ts";
 import {
   abandonPaxos,
   backOff,
@@ -29,9 +30,11 @@ import { createPaxosCall, type PaxosParameters } from "./paxos-call.ts";
 import type { Proposal } from "./proposal.ts";
 import {
   beginStage,
+  classifyProposal,
   countRequiredVotes,
   findLatestProposal,
   hasMultiplePendingReplicas,
+  hasV2ContentionRules,
   hasWriteInProgress,
   isConditionMet,
   isPaxosV2,
@@ -47,7 +50,11 @@ export function coordinatePaxos(
   at: LocalTime,
   effects: CassandraEffects,
 ): boolean {
-  return beginRound(state, createPaxosCall(parameters, at), at, effects);
+  const paxos = createPaxosCall(parameters, at);
+  if (!hasV2ContentionRules(state) || acquireKeyLock(state, paxos))
+    return beginRound(state, paxos, at, effects);
+  watchPaxos(state, at, effects);
+  return true;
 }
 
 /** Sends prepares with a new highest ballot. Returns false if too few replicas are alive. */
@@ -278,16 +285,10 @@ export function onAccept(
   if (paxos === undefined) return;
   if (isAccepted) paxos.accepts += 1;
   else paxos.highest = Math.max(paxos.highest, highest);
-  const { accepts, needed, contacted, responders } = paxos;
-  if (accepts >= needed) return onAgreed(state, paxos, at, effects);
-  // Keep waiting while the outstanding responses could still complete a quorum.
-  if (accepts + contacted.length - responders.length >= needed) return;
-  const isOwnWrite = paxos.proposal !== undefined && !paxos.isForeignProposal;
-  if (!isOwnWrite) return backOff(state, paxos, highest, at, effects);
-  // If any replica accepted the proposal, report an unknown outcome. A later coordinator may
-  // complete the proposal, so retrying is unsafe.
-  if (accepts > 0) return abandonPaxos(state, paxos, effects);
-  if (responders.length === contacted.length) backOff(state, paxos, highest, at, effects);
+  if (paxos.accepts >= paxos.needed) return onAgreed(state, paxos, at, effects);
+  const next = classifyProposal(state, paxos);
+  if (next === "unknown") abandonPaxos(state, paxos, effects);
+  else if (next === "retry") backOff(state, paxos, highest, at, effects);
 }
 
 /** Continues after a majority has accepted the proposal. */
@@ -310,6 +311,7 @@ function onAgreed(
   effects.mark("paxos-agreed");
   const write = { client, request: request.request, key, level, row, ballot };
   if (!replicateWrite(state, write, at, effects)) reportPaxosTimeout(paxos, effects);
+  else if (hasV2ContentionRules(state)) paxos.commitCall = state.calls;
 }
 
 export function onPaxosTimer(state: NodeState, at: LocalTime, effects: CassandraEffects): void {

@@ -2,6 +2,7 @@
  * Helpers for one Paxos round: its participants, their responses and the state that they report.
  */
 
+import { predates } from "../../../kernel/model-version.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import { majority } from "../../../parts/replication/quorum.ts";
@@ -70,6 +71,29 @@ export function recordPaxosResponse(
 }
 
 export const isPaxosV2 = ({ setup }: NodeState): boolean => setup.config.paxosVariant === "v2";
+
+/** Earlier releases gave v2 the contention rules of v1. */
+export const hasV2ContentionRules = (state: NodeState): boolean =>
+  isPaxosV2(state) && !predates(state.setup.modelVersion, "0.8.0");
+
+/**
+ * Decides what follows a response to a proposal that has no majority yet. Once a replica may have
+ * accepted the proposal, a later coordinator can complete it, so a retry is unsafe. Cassandra applies
+ * that rule even to the empty proposal of a read or a false condition (`StorageProxy.proposePaxos`).
+ */
+export function classifyProposal(state: NodeState, paxos: PaxosCall): "wait" | "retry" | "unknown" {
+  const { accepts, needed, contacted, responders, proposal, isForeignProposal } = paxos;
+  const outstanding = contacted.length - responders.length;
+  // Paxos v2 gives up at the first rejection (`PaxosPropose.canSucceed`).
+  const isPreempted = hasV2ContentionRules(state) && responders.length > accepts;
+  if (!isPreempted && accepts + outstanding >= needed) return "wait";
+  const isEmpty = proposal === undefined;
+  if (isForeignProposal || (isEmpty && predates(state.setup.modelVersion, "0.8.0"))) return "retry";
+  if (accepts > 0) return "unknown";
+  if (outstanding === 0) return "retry";
+  // Only for a write does v2 wait to learn whether every replica rejects it.
+  return isEmpty && isPreempted ? "unknown" : "wait";
+}
 
 export const findLatestProposal = (
   proposals: readonly (Proposal | undefined)[],

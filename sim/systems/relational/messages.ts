@@ -115,6 +115,8 @@ export interface Renew {
   readonly kind: "renew";
   readonly timeline: number;
   readonly sentAt: LocalTime;
+  /** In a cluster that is running at time 0, how long before then the renewal took place. */
+  readonly age?: number;
   /** The size of the primary's flushed log. */
   readonly bytes: number;
   readonly syncKey?: SyncKey;
@@ -156,6 +158,8 @@ export interface LockState {
 export interface MemberUpdate {
   readonly kind: "member";
   readonly isAvailable: boolean;
+  /** See `Renew.age`. */
+  readonly age?: number;
 }
 
 /** A primary that has shut down cleanly gives up its leader lock. */

@@ -38,6 +38,8 @@ export interface ServerSetup {
   readonly initialRows?: readonly Change[];
   readonly jobs: readonly Job[];
   readonly config: Config;
+  /** True if the first primary took its lock before time 0. */
+  readonly hasRunningLock?: boolean;
   readonly modelVersion?: ModelVersion;
 }
 

@@ -3,6 +3,7 @@
  * a proxy for each zone's clients.
  */
 
+import { predates } from "../../kernel/model-version.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { Deployment, Plan, Stored, System } from "../../kernel/system.ts";
 import { place, withInstantBoot } from "../../kernel/topology.ts";
@@ -139,6 +140,7 @@ function deploy(
     initialRows,
     jobs,
     config,
+    ...(warmStart && !predates(modelVersion, "0.8.0") && { hasRunningLock: true }),
     ...(modelVersion && { modelVersion }),
   };
   const proxies = zones.map(({ name: zone }) => ({ zone, name: `proxy-${zone}` as Address }));

@@ -56,7 +56,8 @@ function createGrantCheck() {
         return `${address} released the leader lock of ${grant.holder} before it expired`;
     }
     if (event?.kind === "message" && event.message.kind === "renew") {
-      const renewal = { holder: event.from, at: clock };
+      // Only a renewal at time 0 can stand for one that took place before the run.
+      const renewal = { holder: event.from, at: clock === 0 ? -(event.message.age ?? 0) : clock };
       if (effects.some(isGrant)) grants.set(address, renewal);
       else if (effects.some(({ kind }) => kind === "persist")) unflushed.set(address, renewal);
     }
@@ -88,7 +89,10 @@ function createSupportCheck() {
     const times = renewals.get(state.timeline) ?? new Map<Address, number>();
     renewals.set(state.timeline, times);
     if (message.sentAt !== undefined && message.timeline === state.timeline)
-      times.set(from, Math.max(message.sentAt, times.get(from) ?? 0));
+      times.set(
+        from,
+        Math.max(message.sentAt, times.get(from) ?? (state.setup.hasRunningLock ? -Infinity : 0)),
+      );
     const { lockedUntil, isOpen: isServing } = state.primaryState;
     const { fencing, leaderLockTtl } = state.setup.config;
     if (!isServing || !fencing) return undefined;

@@ -48,7 +48,7 @@ export function onRenew(
   at: LocalTime,
   effects: ServerEffects,
 ): void {
-  const { timeline, bytes } = message;
+  const { timeline, bytes, age = 0 } = message;
   adoptTimeline(state, timeline, effects);
   const { holder, until } = state.lock;
   // A lock that this server held for itself is free once it has stopped being the primary.
@@ -60,11 +60,11 @@ export function onRenew(
     return effects.send(from, { kind: "renewed", timeline: state.timeline, sentAt: undefined });
   }
   // The lock service may not have received this renewal, so only its members extend the lock.
-  if (isMember) holdLockFor(state, from, bytes, at);
+  if (isMember) holdLockFor(state, from, bytes, (at - age) as LocalTime);
   else state.lock = { holder: from, until, bytes };
   if (isMember && remembersMembers(state.setup))
-    onMemberUpdate(state, from, { isAvailable: true }, at);
-  if (!state.isWitness) runStandbyLoop(state, at, effects);
+    onMemberUpdate(state, from, { isAvailable: true, age }, at);
+  if (!state.isWitness) runStandbyLoop(state, age, at, effects);
   // Late votes must not promote a server that has since extended another server's lock.
   state.preVoteRound = state.yieldsTo = undefined;
   // A server that has lost its data requests the log. An idle primary sends no records, so it would
@@ -86,13 +86,18 @@ export function onRenew(
 const standbyLoopFactor = 1.01;
 
 /** Standbys watch the lock, so each renewal runs their loop and restarts its timer. */
-function runStandbyLoop(state: ServerState, at: LocalTime, effects: ServerEffects): void {
-  touchMember(state, at, effects);
+function runStandbyLoop(
+  state: ServerState,
+  age: number,
+  at: LocalTime,
+  effects: ServerEffects,
+): void {
+  touchMember(state, at, effects, age);
   if (remembersMembers(state.setup)) readLock(state, at, effects);
   watchLock(state, at, effects);
   scheduleLoop(
     state,
-    state.setup.config.leaderLockRenewalInterval * standbyLoopFactor,
+    state.setup.config.leaderLockRenewalInterval * standbyLoopFactor - age,
     at,
     effects,
   );
@@ -146,11 +151,14 @@ export function promote(state: ServerState, at: LocalTime, effects: ServerEffect
   const standbys = createStandbyStates(state);
   applyWal(state, wal.log.last);
   const lsn = (wal.log.last + 1) as Lsn;
+  // A cluster that is running at time 0 renewed its lock at a random time in the last loop.
+  const { hasRunningLock, config } = state.setup;
+  const age = hasRunningLock && at === 0 ? effects.pick(config.leaderLockRenewalInterval) : 0;
   state.primaryState = {
     isOpen: false,
     begins: lsn,
     lockedUntil: at,
-    renewedAt: at,
+    renewedAt: (at - age) as LocalTime,
     granted: new Map(),
     standbys,
     committing: [],
@@ -180,10 +188,10 @@ export function startServingIfReady(
   primaryState.isOpen = true;
   state.applied = primaryState.begins;
   effects.mark("primary-serves");
-  // The first primary models one that has long been running, so its loop has a random phase.
+  // The first primary's loop has a random phase. A running lock's age has already set it.
   const { leaderLockRenewalInterval } = setup.config;
-  const isFirstPrimary = primaryState.begins === 1;
-  const elapsed = isFirstPrimary ? effects.pick(leaderLockRenewalInterval) : 0;
+  const needsPhase = primaryState.begins === 1 && !setup.hasRunningLock;
+  const elapsed = needsPhase ? effects.pick(leaderLockRenewalInterval) : 0;
   scheduleLoop(
     state,
     primaryState.renewedAt + leaderLockRenewalInterval - elapsed - at,

@@ -10,14 +10,24 @@ import { listLockMembers, listOtherServers, type ServerState, storeSyncKey } fro
 /** Assumed clock drift over the lifetime of a lock, as a fraction. */
 export const clockMargin = 0.05;
 
-export function renewLock(state: ServerState, at: LocalTime, effects: ServerEffects): void {
+export function renewLock(state: ServerState, now: LocalTime, effects: ServerEffects): void {
   const { timeline, self } = state;
   const bytes = computeFlushedBytes(state);
   const primaryState = state.primaryState!;
+  // Renewals during the instant boot stand for the last one before time 0.
+  const at = state.setup.hasRunningLock && now === 0 ? primaryState.renewedAt : now;
+  const age = now - at;
   const { current, next } = primaryState.selection ?? {};
   // The renewal carries Patroni's /sync key: the new one once its write has begun.
   const syncKey = next?.storedBy === undefined ? current : next.key;
-  const renew: Renew = { kind: "renew", timeline, sentAt: at, bytes, ...(syncKey && { syncKey }) };
+  const renew: Renew = {
+    kind: "renew",
+    timeline,
+    sentAt: at,
+    bytes,
+    ...(age > 0 && { age }),
+    ...(syncKey && { syncKey }),
+  };
   for (const { address } of listOtherServers(state)) effects.send(address, renew);
   holdLockFor(state, self, bytes, at);
   if (storeSyncKey(state, syncKey)) persistRenewal(state, self, renew, effects);
@@ -51,7 +61,10 @@ export function recordLockGrant(state: ServerState, from: Address, sentAt: Local
   const { granted } = primaryState!;
   const members = listLockMembers(setup);
   if (!members.some(({ address }) => address === from)) return;
-  granted.set(from, Math.max(sentAt, granted.get(from) ?? 0) as LocalTime);
+  granted.set(
+    from,
+    Math.max(sentAt, granted.get(from) ?? (setup.hasRunningLock ? sentAt : 0)) as LocalTime,
+  );
   const newestFirst = [...granted.values()].sort((one, other) => other - one);
   const confirmedAt = newestFirst[majority(members.length) - 1];
   if (confirmedAt === undefined) return;

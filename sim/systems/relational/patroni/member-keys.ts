@@ -11,12 +11,18 @@ import { listLockMembers, type MemberKey, remembersMembers, type ServerState } f
 import { hasSyncKey } from "./sync-key.ts";
 
 /** Renews a standby's member key. A primary's key is renewed with its lock. */
-export function touchMember(state: ServerState, at: LocalTime, effects: ServerEffects): void {
+export function touchMember(
+  state: ServerState,
+  at: LocalTime,
+  effects: ServerEffects,
+  age = 0,
+): void {
   const { setup, self, hasAllData, isStopping, isRecovering } = state;
   if (!hasSyncKey(setup.config) && !remembersMembers(setup)) return;
   const update = {
     kind: "member",
     isAvailable: hasAllData && !isStopping && !isRecovering,
+    ...(age > 0 && { age }),
   } as const;
   for (const { address } of listLockMembers(setup)) {
     if (address === self) onMemberUpdate(state, self, update, at);
@@ -27,10 +33,13 @@ export function touchMember(state: ServerState, at: LocalTime, effects: ServerEf
 export function onMemberUpdate(
   { memberKeys, setup }: ServerState,
   from: Address,
-  { isAvailable }: Pick<MemberUpdate, "isAvailable">,
+  { isAvailable, age = 0 }: Omit<MemberUpdate, "kind">,
   at: LocalTime,
 ): void {
-  memberKeys?.set(from, { until: after(at, setup.config.leaderLockTtl), isAvailable });
+  memberKeys?.set(from, {
+    until: after((at - age) as LocalTime, setup.config.leaderLockTtl),
+    isAvailable,
+  });
 }
 
 export const listMembers = (

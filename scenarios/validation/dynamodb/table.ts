@@ -2,13 +2,18 @@
 
 import type { Rows, Table } from "../row.ts";
 
-const ec2Client = { clientOverhead: "300us", clientOverheadPerMB: "12ms" };
-const lambdaOverhead = "4.1ms";
+const [ec2Ms, ec2MsPerMB, lambdaMs] = [0.3, 12, 4.1];
+const ec2Client = { clientOverhead: `${ec2Ms * 1_000}us`, clientOverheadPerMB: `${ec2MsPerMB}ms` };
+const lambdaOverhead = `${lambdaMs}ms`;
 
 const within35Percent = (published: number) => ({
   published,
   tolerance: Number((0.35 * published).toPrecision(2)),
 });
+
+/** The client's overhead is fitted. If it exceeds a row's tolerance, it can decide the result. */
+const markLargeOverhead = (published: number, overheadMs: number) =>
+  overheadMs > within35Percent(published).tolerance && { calibration: true };
 
 const latency = { model: "dynamodb-latency", measure: "mean" };
 const sizes = [
@@ -38,6 +43,7 @@ const houlihanRows: Rows = (
       with: { operation, items, itemBytes, consistency, ...ec2Client },
       ...(items > 1 && { samples: 25 }),
       ...within35Percent(means[index]!),
+      ...markLargeOverhead(means[index]!, ec2Ms + (ec2MsPerMB * items * itemBytes) / 1e6),
       ...(fitted.some((bytes) => bytes === itemBytes) && { calibration: true }),
       source: "Houlihan 2026",
     };
@@ -77,6 +83,7 @@ const debrieRows: Rows = (
   with: { operation, items, itemBytes: 40, clientOverhead: lambdaOverhead },
   samples: 100,
   ...within35Percent(median),
+  ...markLargeOverhead(median, lambdaMs),
   ...marks,
   source: "DeBrie",
 }));

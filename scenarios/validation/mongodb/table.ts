@@ -43,7 +43,7 @@ const electionStartRows: Rows = [3, 5, 7].flatMap((members) => {
  * These rows kill the process, so the new primary does not wait for a heartbeat.
  */
 const outageRows: Rows = [3, 5, 7].map((members) => ({
-  row: `${members} members: time without a primary, median`,
+  row: `${members} members: time without a primary after a kill, median`,
   model: "mongodb",
   with: { members, fault: "kill" },
   measure: "outage",

@@ -220,7 +220,7 @@ const largeClusterRows: Rows = [
 export const pbsCurvesTable: Table = {
   name: "pbs-curves",
   title:
-    "PBS: fraction of reads that see a write, by wait time, delay distribution, replica count and version",
+    "PBS (a standalone model): fraction of reads that see a write, by wait time, delay distribution, replica count and version",
   rows: [
     ...curveRows,
     ...paperRows,

@@ -170,7 +170,7 @@ const percentileRows: Rows = (
 
 export const pbsTable: Table = {
   name: "pbs",
-  title: "PBS: latency with three replicas, and how soon a read sees a write",
+  title: "PBS (a standalone model): latency with three replicas, and how soon a read sees a write",
   rows: [
     ...(["ssd", "disk", "riak", "far apart"] as const).flatMap((store) =>
       published[store].flatMap((each) => buildRows(store, each)),

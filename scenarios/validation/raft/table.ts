@@ -190,6 +190,7 @@ function createLeaderCrashRow(timeoutRange: string, limit: string) {
       timerUntil: `${timerUntil}ms`,
       limit,
     },
+    calibration: true,
     source: "Ongaro §9.4, LogCabin",
   };
 }
@@ -227,7 +228,7 @@ const partialPartitionRows: Rows = (
 
 export const raftTable: Table = {
   name: "raft",
-  title: "Raft: how long a cluster has no leader",
+  title: "Raft (a standalone model): how long a cluster has no leader",
   rows: [
     ...splitVotes,
     ...variableLatency,

@@ -1,5 +1,8 @@
-import { createStreams } from "../../../sim/kernel/random/random.ts";
-import { ringSize } from "../../../sim/parts/replication/hash-ring.ts";
+import {
+  computeRingPosition,
+  findTokenIndex,
+  ringSize,
+} from "../../../sim/parts/replication/hash-ring.ts";
 import { createRingLayout, type RingStrategy } from "../../../sim/parts/replication/ring-layout.ts";
 import { choice, count, type Values } from "../../../sim/parts/settings/setting.ts";
 import { average, estimateMean } from "../estimates.ts";
@@ -76,14 +79,13 @@ function computeKeyShares(
   index: number,
 ): Float64Array {
   const names = Array.from({ length: machines }, (_, at) => `ring-${seed}-${index}-${at}`);
-  const { positions, owners } = createRingLayout({ strategy, names, tokens }).ring;
+  const { ring: hashRing } = createRingLayout({ strategy, names, tokens });
+  const { positions, owners } = hashRing;
   const shares = new Float64Array(machines);
   if (keys > 0) {
-    const random = createStreams(seed)(`keys-${index}`);
     for (let key = 0; key < keys; key += 1) {
-      const keyPosition = random.below(ringSize);
-      const next = positions.findIndex((position) => position >= keyPosition);
-      shares[owners[next === -1 ? 0 : next]!]! += machines / keys;
+      const position = computeRingPosition(`key-${seed}-${index}-${key}`);
+      shares[owners[findTokenIndex(hashRing, position)]!]! += machines / keys;
     }
     return shares;
   }

@@ -5,7 +5,7 @@ import { type LocalTime, ms } from "../../../kernel/time.ts";
 import { getReplicas } from "../placement.ts";
 import { predatesMeasurements } from "../state.ts";
 import { isAtRequestLimit } from "./driver-sessions.ts";
-import type { DriverEffects, DriverState, NodeLoad, Session } from "./driver-state.ts";
+import type { DriverEffects, DriverState, Session } from "./driver-state.ts";
 
 /** A replica is unhealthy with this many requests in flight and under two responses in the window. */
 const busyThreshold = 10;
@@ -46,7 +46,15 @@ function chooseNext(
   const live = predatesMeasurements(state) ? untried : state.live;
   const replicas =
     key === undefined ? [] : getReplicas(state, key).filter((node) => live.includes(node));
-  const healthy = replicas.filter((node) => !isUnhealthy(loads.get(node)!, at));
+  // A heartbeat also takes a stream ID, so it can make a second silent replica unhealthy.
+  const countInFlight = (node: Address): number =>
+    loads.get(node)!.inFlight +
+    (state.pools.get(node)!.isProbing && !predatesMeasurements(state) ? 1 : 0);
+  const healthy = replicas.filter(
+    (node) =>
+      countInFlight(node) < busyThreshold ||
+      loads.get(node)!.previousResponseAt >= at - responseWindow,
+  );
   // Unhealthy replicas move to the end of the plan only if they are a minority.
   const candidates = 2 * healthy.length > replicas.length ? healthy : replicas;
   if (replicas.length <= 2 || replicas.some((node) => !untried.includes(node))) {
@@ -58,8 +66,5 @@ function chooseNext(
   // The driver shuffles the replicas and compares only the first two.
   const [first] = candidates.splice(effects.pick(candidates.length), 1) as [Address];
   const second = candidates[effects.pick(candidates.length)]!;
-  return loads.get(first)!.inFlight > loads.get(second)!.inFlight ? second : first;
+  return countInFlight(first) > countInFlight(second) ? second : first;
 }
-
-const isUnhealthy = ({ inFlight, previousResponseAt }: NodeLoad, at: LocalTime): boolean =>
-  inFlight >= busyThreshold && previousResponseAt < at - responseWindow;

@@ -129,7 +129,10 @@ test("a driver's clients fail at once if it is killed, and time out if it is sil
 const partition = cut({ groups: [["a"], ["b", "c"]], ...between(1_000, 45_000) });
 
 test("at ONE, the minority side times out until one silent replica has ten requests in flight", (t) => {
-  const { failed } = run([partition], 45, atOne);
+  const all = run([partition], 45, atOne).failed;
+  // After 30 s, a heartbeat is the tenth request of the other silent replica.
+  const failed = all.filter(({ invoked }) => invoked < seconds(30));
+  t.true(all.length > failed.length + 10);
   const counts = failed.map(({ client }) => failed.filter((each) => each.client === client).length);
   t.is(Math.max(...counts), 10 + 9);
 });

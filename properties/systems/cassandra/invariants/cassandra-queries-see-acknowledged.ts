@@ -109,7 +109,8 @@ function checkOmittedRows(result: QueryResult): string | undefined {
     if (returned.has(key) || !key.startsWith(prefix)) continue;
     const { confirmations, mutations } = tracker.getLog(key);
     const required = findRequired(tracker, tracked, confirmations, actor.state);
-    if (required === undefined) continue;
+    // An increment has no timestamp, and does not confirm the indexed column of an initial item.
+    if (required === undefined || required.timestamp === Number.NEGATIVE_INFINITY) continue;
     const replacement = mutations.findLast(
       (each) =>
         each.timestamp >= required.timestamp &&

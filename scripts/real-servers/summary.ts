@@ -65,7 +65,12 @@ export function summarizeRequests(history: History, faultAt: SimTime): Summary {
     const latencies = served.map(({ latencyMs }) => latencyMs);
     return round(getQuantile(latencies, share));
   };
-  const stale = new Set(listStaleReads(history));
+  // Real clients see no log positions, with which a simulated history would prove more reads stale.
+  const operations = history.operations.map(({ position: _, ...rest }) => ({
+    ...rest,
+    version: undefined,
+  }));
+  const stale = new Set(listStaleReads({ operations }));
   const lastStale = history.operations.findLast(({ request }) => stale.has(request));
   const reads = all.filter(({ isWrite, error }) => !isWrite && error === undefined).length;
   return {

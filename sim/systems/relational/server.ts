@@ -42,8 +42,10 @@ import { onReadLock, recordMissedLoop } from "./patroni/lock-reads.ts";
 import { onMemberUpdate } from "./patroni/member-keys.ts";
 import {
   beginShutdown,
+  beginShutdownWait,
   beginSwitchover,
   computeShutdownTime,
+  isShutdownWaiting,
   onRelease,
   recordCleanShutdown,
   rejoinAsStandby,
@@ -213,6 +215,7 @@ export const server: Role<ServerState, RelationalMessage, DiskRecord, ServerSetu
       const { from, message } = event;
       // A message from this server to itself is the response to a scheduled job.
       if (from === state.self) return onJobResponse(state, message as Response, at, effects);
+      state.shutdownWait?.standbys.delete(from);
       const handler = messageHandlers[message.kind as ServerMessage["kind"]] as Handler<unknown>;
       handler?.(state, from, message, at, effects);
     } else if (event.kind === "timer" && isJobTimer(event.timer)) {
@@ -242,6 +245,7 @@ function demoteIfLockLost(state: ServerState, at: LocalTime, effects: ServerEffe
   // Patroni restarts the server as a standby, which ends its replication connections.
   state.closingStreams = { timeline: state.timeline, standbys: primaryState.standbys };
   closeStreamsWhenFlushed(state, effects);
+  beginShutdownWait(state);
   recordMissedLoop(state, at);
   demote(state, effects);
 }
@@ -279,6 +283,7 @@ function onClientRequest(
     request.consistency === "eventual" &&
     config.standbyReads &&
     !state.isRecovering &&
+    !isShutdownWaiting(state, at) &&
     state.hasAllData;
   if (!isServing(state, at) && !allowsStale) {
     return effects.send(client, {

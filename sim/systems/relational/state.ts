@@ -177,6 +177,12 @@ export interface ServerState {
   loopDue: LocalTime;
   /** True during a clean shutdown. */
   isStopping?: true;
+  /** The standbys that a demoted primary of this timeline awaits before it restarts. */
+  shutdownWait?: {
+    readonly timeline: number;
+    readonly until: number;
+    readonly standbys: Set<Address>;
+  };
   isRecovering?: true;
   /** The primary to which this standby is waiting to reconnect, and the time of its last attempt. */
   reconnectsTo?: Address | undefined;

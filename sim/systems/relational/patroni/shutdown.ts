@@ -5,6 +5,7 @@
  * standby.
  */
 
+import { predates } from "../../../kernel/model-version.ts";
 import type { Address } from "../../../kernel/role.ts";
 import { type Duration, type LocalTime, ms, seconds } from "../../../kernel/time.ts";
 import { computeFlushedBytes, flushWal } from "../disk.ts";
@@ -50,6 +51,31 @@ function stopServing(state: ServerState, releaseAfter: Duration, effects: Server
   flushWal(state, effects);
   effects.setTimer("release", releaseAfter, releaseAfter);
 }
+
+/**
+ * Patroni demotes a primary that has lost its lock with a fast shutdown. PostgreSQL then rejects
+ * connections until each standby has confirmed the log (`WalSndDone`) or has been silent for
+ * `wal_sender_timeout`. Assumption: that silence began with the first renewal that failed.
+ */
+export function beginShutdownWait(state: ServerState): void {
+  const { engine, standbyReads, modelVersion, retryTimeout, connectionTimeout } =
+    state.setup.config;
+  if (engine !== "postgresql" || !standbyReads || predates(modelVersion, "0.8.0")) return;
+  const { standbys, lockedUntil } = state.primaryState!;
+  const connected = [...standbys].filter(([, { connection }]) => connection === "open");
+  state.shutdownWait = {
+    timeline: state.timeline,
+    until: lockedUntil - retryTimeout + (connectionTimeout || Number.POSITIVE_INFINITY),
+    standbys: new Set(connected.map(([address]) => address)),
+  };
+}
+
+/** Assumption: once news of a later timeline arrives, the standbys also reset the old connections. */
+export const isShutdownWaiting = (
+  { shutdownWait, timeline }: ServerState,
+  at: LocalTime,
+): boolean =>
+  shutdownWait?.timeline === timeline && shutdownWait.standbys.size > 0 && at < shutdownWait.until;
 
 /** The time that Patroni leaves a released lock to the standbys. */
 const rejoinDelay = seconds(2);

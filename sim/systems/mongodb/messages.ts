@@ -73,6 +73,8 @@ export interface Hello {
   readonly kind: "hello";
   /** Set to measure the round trip: the sender's monotonic time. The reply returns it. */
   readonly sentAt?: number;
+  /** Set if the monitor has to open a connection, because its last check timed out. */
+  readonly isReconnecting?: true;
 }
 
 export interface HelloReply extends Pick<Hello, "sentAt"> {

@@ -29,6 +29,7 @@ import {
 import { sendPings } from "./round-trips.ts";
 import {
   createMonitorState,
+  getLastSynTime,
   type MonitoringSender,
   type MonitorState,
   onHelloReply,
@@ -61,6 +62,7 @@ export const clientDriver: Role<DriverState, MongoMessage, never, DriverSetup> =
   name: "driver",
   describe,
   poolsConnections: true,
+  connectTimeout: getLastSynTime,
 
   start(self, setup, { uptime }, at, effects) {
     const state: DriverState = {

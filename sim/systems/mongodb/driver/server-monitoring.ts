@@ -4,7 +4,8 @@
  * `heartbeatFrequency`. The model requests each periodic reply, which has the same timing.
  */
 
-import type { Address, Disconnect } from "../../../kernel/role.ts";
+import { predates } from "../../../kernel/model-version.ts";
+import type { Address, AnyMessage, Disconnect } from "../../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../../kernel/time.ts";
 import type { HelloReply } from "../messages.ts";
 import { closeConnections, type InFlightState, type Sender } from "../retries/in-flight.ts";
@@ -24,6 +25,8 @@ interface Monitor {
   checkedAt: number;
   /** When the check in progress times out, if there is one. */
   deadline: number | undefined;
+  /** The last check timed out, so the next one has to open a connection. */
+  isReconnecting?: boolean;
 }
 
 export interface MonitorState extends InFlightState {
@@ -71,13 +74,18 @@ export function runMonitors(sender: MonitoringSender): void {
     effects.mark("monitor-timed-out");
     effects.disconnect(member);
     failMember(sender, member);
+    if (!predates(state.setup.config.modelVersion, "0.8.0"))
+      state.monitors.get(member)!.isReconnecting = true;
   }
   let timerDeadline = Number.POSITIVE_INFINITY;
   for (const [member, monitor] of state.monitors) {
     // A clock that was set back must not postpone the check.
     if (at >= getNextCheckTime(sender, member, monitor) || at < monitor.checkedAt) {
       const isFirst = monitor.checkedAt === neverChecked;
-      effects.send(member, isFirst ? { kind: "hello" } : createPing(sender));
+      if (!monitor.isReconnecting)
+        effects.send(member, isFirst ? { kind: "hello" } : createPing(sender));
+      else if (monitor.deadline === undefined)
+        effects.send(member, { kind: "hello", isReconnecting: true });
       monitor.checkedAt = at;
       monitor.deadline ??= at + state.setup.config.connectTimeout;
     }
@@ -119,6 +127,7 @@ export function onHelloReply(sender: MonitoringSender, from: Address, reply: Hel
   // Arbiters are not monitored.
   if (monitor === undefined) return;
   monitor.deadline = undefined;
+  monitor.isReconnecting &&= false;
   noteRoundTrip(sender, from, reply);
   // If no connection error was seen, only the reply shows that the member has restarted.
   if (noteHello(getView(from), from, reply, at)) closeConnections(sender, from);
@@ -126,8 +135,16 @@ export function onHelloReply(sender: MonitoringSender, from: Address, reply: Hel
   retryQueuedRequests(state, at, effects, route);
 }
 
-export function onNetworkError(sender: MonitoringSender, { peer }: Disconnect): void {
-  if (!sender.state.monitors.has(peer)) return;
+/**
+ * TCP doubles the pause between SYNs (1, 3, 7, 15 and 31 s after the first, RFC 6298), so about the
+ * second half of the connect timeout passes without one.
+ */
+export const getLastSynTime = ({ setup }: MonitorState, sent: AnyMessage): Duration | undefined =>
+  "isReconnecting" in sent ? (Math.ceil(setup.config.connectTimeout / 2) as Duration) : undefined;
+
+export function onNetworkError(sender: MonitoringSender, { peer, unsent }: Disconnect): void {
+  // After its last SYN, a check still waits for its deadline.
+  if (unsent !== undefined || !sender.state.monitors.has(peer)) return;
   failMember(sender, peer);
   runMonitors(sender);
 }

@@ -24,6 +24,7 @@ import {
 import { sendPings } from "../driver/round-trips.ts";
 import {
   createMonitorState,
+  getLastSynTime,
   type MonitoringSender,
   type MonitorState,
   onHelloReply,
@@ -95,6 +96,7 @@ export const router: Role<RouterState, MongoMessage, never, RouterSetup> = {
   name: "router",
   describe,
   poolsConnections: true,
+  connectTimeout: getLastSynTime,
 
   start(self, setup, { uptime }, at, effects) {
     // Start at the clock value so that numbers are not reused after a restart. A router sends less

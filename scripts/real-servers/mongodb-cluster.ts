@@ -2,6 +2,7 @@
 
 import { createRequire } from "node:module";
 import {
+  poll,
   type RealMember,
   type RealReplicaSet,
   withReplicaSet,
@@ -79,7 +80,10 @@ const createServer = (member: RealMember): ServerProcess => ({
 });
 
 async function createCollection(set: RealReplicaSet): Promise<void> {
-  await set.waitUntilHealthy();
+  // Any member can win the first election, but the plan needs the first one.
+  const first = set.members[0]!;
+  while ((await set.waitUntilHealthy()).primary !== first)
+    await poll(() => first.command({ replSetStepUp: 1 }));
   const client = await set.connect();
   // This write shows that all members replicate.
   const writeConcern = { w: set.members.length, wtimeoutMS: 60_000 };

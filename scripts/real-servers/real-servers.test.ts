@@ -46,13 +46,18 @@ test("a case gives its own levels, clients and settings to Cassandra", async (t)
   const changed = {
     name: "changed",
     system: "cassandra:QUORUM+ONE",
-    settings: { tokenAware: "off", clockError: "0s", max_hint_window: "1min" },
+    settings: {
+      tokenAware: "off",
+      clockError: "0s",
+      max_hint_window: "1min",
+      hinted_handoff_throttle: "2MiB",
+    },
     topology: { zones: { a: { clients: 2 }, b: { clients: 0 }, c: { clients: 1 } } },
     workload: { writes: 0.2, keys: 10, itemBytes: 1_012 },
     duration: "9s",
   };
   t.like(await plan({ systems: ["cassandra"], faults: [], cases: [{ name: "first" }, changed] }), {
-    settings: { max_hint_window: "60000ms" },
+    settings: { max_hint_window: "60000ms", hinted_handoff_throttle: "2048KiB" },
     client: {
       writeLevel: "QUORUM",
       readLevel: "ONE",

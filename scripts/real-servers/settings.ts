@@ -21,13 +21,8 @@ const toSeconds: Conversion = (value) => {
 const toFlag: Conversion = (value) =>
   value === "on" || value === "off" ? value === "on" : reject(`the mode ${value}: use on or off`);
 const toMsText: Conversion = (value) => `${toMs(value)}ms`;
-const toKiBText: Conversion = (value) => {
-  const [, amount, prefix, binary] = /^([\d.]+) ?([KMG])?(i)?B/.exec(value) ?? [];
-  const bytes = Number(amount) * (binary ? 1_024 : 1_000) ** " KMG".indexOf(prefix ?? " ");
-  return bytes >= 1_024
-    ? `${Math.round(bytes / 1_024)}KiB`
-    : reject(`the rate ${value}: use at least 1KiB`);
-};
+const toKiBText: Conversion = (value) =>
+  value.endsWith("KiB") ? value : reject(`${value}, because they need whole KiB`);
 
 /** The servers' settings that can be applied, by their native names. */
 const conversions: Readonly<Record<SystemName, Readonly<Record<string, Conversion>>>> = {

@@ -2450,7 +2450,9 @@ sim/systems/cassandra/errors:
 sim/systems/cassandra/gossip:
   sim/systems/cassandra/gossip.ts: gossip, noteAlive, onGossip, computePhi as phiOf
 sim/systems/cassandra/hints:
-  sim/systems/cassandra/hints.ts: deliverHints, storeHint as keepHint, onHint, onHinted
+  api/compat/cassandra-hints.ts: deliverHints
+  sim/systems/cassandra/hint-dispatch.ts: onHinted
+  sim/systems/cassandra/hints.ts: storeHint as keepHint, onHint
 sim/systems/cassandra/index-tombstones:
   sim/systems/cassandra/index-tombstones.ts: noteIndexed, countIndexTombstones as tombstonesOf
 sim/systems/cassandra/indexed-rows:

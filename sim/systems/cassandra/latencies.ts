@@ -29,7 +29,11 @@ export function getSlowReadThreshold(state: NodeState, replicas: readonly Addres
   return (slowest + config.nodeCpuTimePerRequest) as Duration;
 }
 
-export function noteLatency(state: NodeState, latency: number, replicas: readonly Address[]): void {
+export function noteLatency(
+  state: NodeState,
+  latency: number,
+  replicas: readonly Address[] = [],
+): void {
   const { latencies, readLatencies, setup } = state;
   if (predatesMeasurements(state)) {
     latencies.push(latency);

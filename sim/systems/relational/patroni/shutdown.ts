@@ -58,8 +58,8 @@ function stopServing(state: ServerState, releaseAfter: Duration, effects: Server
  * `wal_sender_timeout`. Assumption: that silence began with the first renewal that failed.
  */
 export function beginShutdownWait(state: ServerState): void {
-  const { engine, standbyReads, modelVersion, retryTimeout, connectionTimeout } =
-    state.setup.config;
+  const { config, modelVersion } = state.setup;
+  const { engine, standbyReads, retryTimeout, connectionTimeout } = config;
   if (engine !== "postgresql" || !standbyReads || predates(modelVersion, "0.8.0")) return;
   const { standbys, lockedUntil } = state.primaryState!;
   const connected = [...standbys].filter(([, { connection }]) => connection === "open");

@@ -65,7 +65,8 @@ module.exports = {
       ["^sim/systems/"],
       [
         "^sim/(kernel|faults|client)/",
-        "^sim/kernel/(role|time|assert|fnv|model-version|system|topology|random/distribution)\\.ts$",
+        "^sim/kernel/(role|time|assert|fnv|model-version|system|topology)\\.ts$",
+        "^sim/kernel/random/(distribution|distribution-statistics|exact-math)\\.ts$",
         "^sim/client/(facts|driver|retry-policy)\\.ts$",
       ],
       "Emit an effect, which the kernel executes.",

@@ -30,8 +30,13 @@ export const withPatroniCluster: WithCluster = async (plan, hosts, _log, use) =>
   const etcd = etcdHosts.map((host) => createEtcd(host, etcdHosts));
   for (const server of [...etcd, first!]) await server.start();
   await poll(() => queryAsSuperuser(first!.host, "CREATE ROLE application LOGIN"));
-  for (const server of standbys) await server.start();
   const isSynchronous = plan.settings.synchronous_mode === true;
+  for (const [index, server] of standbys.entries()) {
+    await server.start();
+    // As in the model, the first standby becomes the synchronous one.
+    if (isSynchronous && index === 0)
+      await poll(() => readHealthyRoles([first!.host, server.host], true));
+  }
   const waitUntilHealthy = () => poll(() => readHealthyRoles(databaseHosts, isSynchronous));
   await waitUntilHealthy();
   await use({

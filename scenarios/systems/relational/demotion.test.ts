@@ -1,5 +1,6 @@
 import test from "ava";
 import { runScenario } from "../../engine/run.ts";
+import { simulate } from "../../engine/testing/simulate.ts";
 import { parseScenario } from "../../scenario-file/scenario-file.ts";
 
 /** Returns the times in seconds at which reads failed in the first primary's zone. */
@@ -33,4 +34,21 @@ test("a demoted primary rejects reads while it waits for unreachable standbys", 
   t.true(untilTimeout.at(-1)! > 59 && untilTimeout.at(-1)! < 73);
   t.true((await listFailedReads("partition: [a, [b, c]], for: 35s")).at(-1)! < 59);
   t.deepEqual(await listFailedReads("partition: [primary, lock-servers], for: 85s"), []);
+});
+
+test("the standby that cannot be promoted follows the new primary in its next loop", async (t) => {
+  const measureOutage = async (fault: string, isStrict: boolean): Promise<number> => {
+    const scenario = await parseScenario(`
+      systems: [postgres]
+      settings: { synchronous_mode: "on", synchronous_mode_strict: ${isStrict} }
+      workload: { rate: 4/s, writes: 100%, keys: 10 }
+      faults: [{ at: 2s, ${fault} }]
+      duration: 50s`);
+    return simulate(scenario, { seed: 1 }).cases[0]!.measures.longestOutage!.value / 1_000;
+  };
+  // In strict mode, commits wait for that standby. The new primary first waits 2 s for the old one.
+  const crash = "crash: primary, for: 48s";
+  const wait = (await measureOutage(crash, true)) - (await measureOutage(crash, false));
+  t.true(wait > 7 && wait < 10, `${wait}`);
+  t.true((await measureOutage("step-down: primary", true)) < 5);
 });

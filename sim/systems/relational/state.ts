@@ -130,6 +130,8 @@ export interface LeaderLock {
   readonly until: LocalTime;
   /** The size of the holder's flushed log at its last renewal. */
   readonly bytes: number;
+  /** The holder gave up the lock before it expired. */
+  readonly isReleased?: true;
 }
 
 export interface MemberKey {

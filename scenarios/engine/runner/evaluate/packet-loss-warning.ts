@@ -23,6 +23,6 @@ export function listPacketLossWarnings({
   );
   if (!hasHeavyLoss || !hasPools) return [];
   return [
-    "Simulated connection pools need no handshakes and recover lost packets early. Above 10% packet loss, expect more slow or failed requests on real servers.",
+    "Above 10% packet loss, real servers can do far worse, because simulated connection pools need no handshakes.",
   ];
 }

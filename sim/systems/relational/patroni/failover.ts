@@ -6,8 +6,9 @@
  * A timeline numbers a primary's tenure, like a Raft term.
  */
 
+import { predates } from "../../../kernel/model-version.ts";
 import type { Address } from "../../../kernel/role.ts";
-import type { LocalTime } from "../../../kernel/time.ts";
+import type { Duration, LocalTime } from "../../../kernel/time.ts";
 import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import { createConfirmationLookup } from "../commits.ts";
 import { createDatabase } from "../database.ts";
@@ -59,6 +60,7 @@ export function onRenew(
     // A response without `sentAt` rejects the renewal.
     return effects.send(from, { kind: "renewed", timeline: state.timeline, sentAt: undefined });
   }
+  if (holder !== from) followInNextLoop(state, from, at, effects);
   // The lock service may not have received this renewal, so only its members extend the lock.
   if (isMember) holdLockFor(state, from, bytes, (at - age) as LocalTime);
   else state.lock = { holder: from, until, bytes };
@@ -80,6 +82,26 @@ export function onRenew(
   if (state.setup.config.leaderLockWrites && getOwnSpec(state).isLockServer)
     persistRenewal(state, from, message, effects);
   else confirmRenewal(state, from, message, at, effects);
+}
+
+/**
+ * When the lock expires, a standby that the /sync key does not name leaves the race at once. It has
+ * no leader key to watch (`Ha.watch`), so it finds the new primary only in its next loop.
+ */
+function followInNextLoop(
+  state: ServerState,
+  primary: Address,
+  at: LocalTime,
+  effects: ServerEffects,
+): void {
+  const { self, setup, lock, syncKey, isWitness } = state;
+  if (isWitness || syncKey === undefined || predates(setup.modelVersion, "0.8.0")) return;
+  const hasExpired = lock.holder === syncKey.leader && lock.until <= at && !lock.isReleased;
+  if (!hasExpired || syncKey.leader === self || syncKey.standbys.includes(self)) return;
+  const loop = setup.config.leaderLockRenewalInterval;
+  const wait = (loop - ((at - lock.until) % loop)) as Duration;
+  state.reconnectsTo = primary;
+  effects.setTimer("reconnect", wait, wait);
 }
 
 /** A standby's loop is slightly slower than the primary's, so a renewal normally comes first. */

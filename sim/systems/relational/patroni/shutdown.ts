@@ -121,6 +121,6 @@ export function onRelease(
   effects: ServerEffects,
 ): void {
   if (timeline !== state.timeline || state.lock.holder !== from) return;
-  state.lock = { holder: from, until: at, bytes };
+  state.lock = { holder: from, until: at, bytes, isReleased: true };
   watchLock(state, at, effects);
 }

@@ -26,7 +26,7 @@ export function getSlowReadThreshold(state: NodeState, replicas: readonly Addres
   const { roundTrips, config } = state.setup;
   let slowest = 1;
   for (const each of replicas) slowest = Math.max(slowest, roundTrips![each]!.p99);
-  return (slowest + config.nodeCpuTimePerRequest) as Duration;
+  return (slowest + Math.max(0, config.nodeCpuTimePerRequest - config.includedBacklog)) as Duration;
 }
 
 export function noteLatency(

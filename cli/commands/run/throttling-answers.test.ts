@@ -85,6 +85,7 @@ duration: 3s`;
 });
 
 const createWipeFile = (at: string) => `systems: cassandra
+settings: { gossipSettleRounds: 0 }
 workload: { rate: 50/s, writes: 1, keys: 3 }
 duration: 4s
 faults:

@@ -221,14 +221,15 @@ faults: [{ at: 2s, crash: followers, for: 500ms }]`,
   t.regex(outcome.loss!.detail!, /still on at least one replica, .* unsynced commit log/);
 });
 
-for (const [system, fault] of [
-  ["cassandra", "crash"],
-  ["dynamo", "wipe"],
+for (const [system, fault, settings] of [
+  ["cassandra", "crash", "{ gossipSettleRounds: 0 }"],
+  ["dynamo", "wipe", "{}"],
 ] as const) {
   test(`${system}: later writes do not prove that a ${fault} of all nodes lost nothing`, async (t) => {
     const { verdict, outcome } = await run(
       system,
       `duration: 12s
+settings: ${settings}
 workload: { rate: 10/s, keys: 2, requests: put }
 faults: [${["a", "b", "c"].map((zone) => `{ at: 2s, ${fault}: storage-${zone}-1, for: 500ms }`).join()}]
 expect: { holds: [acknowledged-writes-survive] }`,
@@ -242,6 +243,7 @@ test("updates that are lost after stale reads are not attributed to a race", asy
   const { facts } = await run(
     "cassandra",
     `duration: 12s
+settings: { gossipSettleRounds: 0 }
 workload: { rate: 5/s, keys: 20, requests: read-then-put }
 faults: [{ at: 4s, crash: followers, for: 500ms }]`,
   );

@@ -14,6 +14,7 @@ const stopZones = (system: string, zones: readonly string[], outage: string, ser
   run(
     `systems: [${system}]`,
     zones[0] === "us-east-1" ? "topology: {regions: [us-east-1]}" : "",
+    system === "cassandra" ? "settings: {gossipSettleRounds: 0}" : "",
     "workload: {rate: 20/s}",
     `faults: [${zones.map((zone) => `{at: 3s, outage: ${zone}, for: 20s}`)}]`,
     "duration: 35s",

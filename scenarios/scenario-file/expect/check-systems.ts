@@ -40,7 +40,7 @@ export const checksBySystem: Readonly<Record<string, readonly string[]>> = { "dy
 ], "cassandra": [
   "acknowledged-writes-survive", "all-served", "cassandra-batch-log-drains",
   "cassandra-batches-are-atomic", "cassandra-counter-reads-are-correct",
-  "cassandra-hints-are-kept", "cassandra-latest-write-wins",
+  "cassandra-hints-are-kept", "cassandra-hints-drain", "cassandra-latest-write-wins",
   "cassandra-lwts-see-earlier-commits", "cassandra-nodes-recover", "cassandra-promises-are-kept",
   "cassandra-queries-see-acknowledged", "cassandra-reads-see-acknowledged",
   "cassandra-replicas-converge", "cassandra-ring-changes-keep-data",

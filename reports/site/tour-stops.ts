@@ -90,7 +90,7 @@ export const tourStops: readonly TourStop[] = [
     question: "Which side of a network partition keeps serving?",
     scenario: "cp-vs-ap",
     caption:
-      "Dynamo and Cassandra can also have timeouts at first, until their load balancer or driver detects the partition.",
+      "Dynamo and Cassandra can also have timeouts, because their load balancer or driver tries unreachable nodes.",
     paragraphs: [
       [
         "A network partition forces a choice.",

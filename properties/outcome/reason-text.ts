@@ -30,6 +30,7 @@ const phrases: Readonly<Record<OutageReason, string>> = {
   disk: "waiting for the leader's disk",
   "replicas-down": "rejections because too few replicas were considered alive",
   "replicas-silent": "waiting for replicas that did not respond in time",
+  contention: "contention between lightweight transactions on the same key",
   rollback: "writing to a leader whose writes were later rolled back",
   "client-isolation": "a network partition between the clients and the leader",
   retries: "reaching the new leader",

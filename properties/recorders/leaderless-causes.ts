@@ -22,6 +22,10 @@ export function listLeaderlessCauses(
 ): OutageCause[] {
   const sent = writes.toSorted((one, other) => one.invoked - other.invoked);
   const findWriteReason = ({ error, invoked, completed }: (typeof sent)[number]) => {
+    // The error of a timeout does not show contention, but the coordinator's last mark does.
+    const last = marks[countLeading(marks, ({ at }) => at <= (completed ?? until)) - 1];
+    const isTimeout = error !== undefined && reasons[error] === "replicas-silent";
+    if (isTimeout && last?.reason === "contention" && last.at >= invoked) return last.reason;
     // A client can give up before its coordinator does.
     const mark = marks[countLeading(marks, ({ at }) => at < invoked)];
     return (
@@ -35,6 +39,7 @@ export function listLeaderlessCauses(
     const write = sent[countLeading(sent, ({ invoked }) => invoked <= time) - 1];
     const reason = write && findWriteReason(write);
     if (!reason) return { reason: "unexplained" };
+    if (reason === "contention") return { reason };
     const client = faults.locate(write.process);
     const missing = machines.filter(
       (machine) => faults.isDown(machine, time) || faults.areSeparated(client, machine, time),

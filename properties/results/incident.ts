@@ -206,6 +206,8 @@ export type OutageReason =
   /** A coordinator considered too few replicas alive, or too few responded to it. */
   | "replicas-down"
   | "replicas-silent"
+  /** Paxos requests for one key preempted or waited for one another. */
+  | "contention"
   /** The leader acknowledged writes that were later rolled back. */
   | "rollback"
   | "client-isolation"

@@ -230,9 +230,12 @@ export const cassandraChecks: SystemChecks = withEstimatedDeadlines({
   status,
   outageReasons: {
     unavailable: "replicas-down",
+    "no-host-available": "replicas-down",
     "write-timeout": "replicas-silent",
     "write-timed-out": "replicas-silent",
     "batch-timed-out": "replicas-silent",
+    "paxos-timed-out": "replicas-silent",
+    "paxos-contended": "contention",
   },
   copyAt,
   explainMessage: ({ kind }, to) =>

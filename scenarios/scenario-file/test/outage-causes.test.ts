@@ -196,3 +196,23 @@ duration: 12s`,
   );
   t.true(outage!.causes!.some(({ reason }) => reason === "takeover"));
 });
+
+for (const paxosVariant of ["v1", "v2"])
+  test(`timeouts of contended requests in Paxos ${paxosVariant} are not blamed on replicas`, async (t) => {
+    const { cause } = await run(`
+systems: [cassandra:QUORUM+SERIAL]
+settings: { paxosVariant: ${paxosVariant} }
+topology: { dataCenters: { east: { nodes: 3 }, west: { nodes: 3 } }, roundTrip: 200ms }
+workload: { rate: 20/s, keys: 1, requests: compare-and-set }
+duration: 6s`);
+    t.regex(cause, /^[\d.]+ s of contention between lightweight transactions on the same key$/);
+  });
+
+test("an outage with one live Cassandra node names the others", async (t) => {
+  const { cause } = await run(`
+systems: [cassandra:QUORUM]
+workload: { rate: 10/s, writes: 100% }
+faults: [{ at: 1s, restart: [storage-a-1, storage-b-1], for: 6s }]
+duration: 7s`);
+  t.regex(cause, /too few replicas .* \(storage-a-1 and storage-b-1 were unreachable\)/);
+});

@@ -136,6 +136,7 @@ export interface PaxosCall {
   triesAt: LocalTime;
   /** The call ID of the write that commits the proposal. */
   commitCall?: number;
+  hasWaitedForLock?: true;
 }
 
 /** A logged batch that this node coordinates. */

@@ -16,6 +16,7 @@ export function acquireKeyLock(state: NodeState, paxos: PaxosCall): boolean {
   const isFree = !state.paxosQueues.has(paxos.key);
   appendTo(state.paxosQueues, paxos.key, paxos);
   if (isFree) return true;
+  paxos.hasWaitedForLock = true;
   beginStage(paxos, "waiting");
   paxos.triesAt = Number.POSITIVE_INFINITY as LocalTime;
   paxos.call = ++state.calls;

@@ -30,13 +30,19 @@ export function requireObservedWrite(
   noun: string,
 ): Finding {
   if (finding.verdict !== "holds" || hasObservedWrite(operations, examined)) return finding;
-  if (listObservers(examined).length === 0)
-    return createUnknownFinding(`the workload completed no ${noun}; add such requests`);
+  if (listObservers(examined).length === 0) return explainMissingRequests(operations, noun);
   return createUnknownFinding(
     listWrites(operations).some(({ outcome }) => outcome === "ok")
       ? `no ${noun} observed an item that the workload had written; use fewer keys or more requests`
       : "the workload completed no write for a read to observe; add writes",
   );
+}
+
+export function explainMissingRequests(operations: readonly Operation[], noun: string): Finding {
+  const sent = operations.filter(({ phase }) => phase === "load");
+  const haveAllFailed = sent.length > 0 && sent.every(({ outcome }) => outcome === "info");
+  const ending = haveAllFailed ? ", because all of its requests failed" : "; add such requests";
+  return createUnknownFinding(`the workload completed no ${noun}${ending}`);
 }
 
 export function hasObservedWrite(

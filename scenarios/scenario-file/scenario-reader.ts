@@ -34,7 +34,12 @@ import { readEnding, readRandomFaults } from "./run-options.ts";
 import { seedSchema } from "./schema/schema.ts";
 import { readSeeds } from "./seeds.ts";
 import type { FileColumn } from "./system-case.ts";
-import { createCase, describeAssumption, describeFittedDefault } from "./system-case.ts";
+import {
+  createCase,
+  describeAssumption,
+  describeFittedDefault,
+  describeMissingUnits,
+} from "./system-case.ts";
 import { toTenant, withoutClients } from "./tenants.ts";
 import {
   guardUnmodeledKeys,
@@ -200,6 +205,7 @@ function readCase(opened: OpenedCase, modules: SystemModules): ParsedCase {
     ...keys.notes,
     ...systems.flatMap((each, index) => describeAssumption(each, cases[index]!)),
     ...systems.flatMap(describeFittedDefault),
+    ...systems.flatMap(describeMissingUnits),
     ...describeMissingLag(setup),
   ];
   const built = scenario({

@@ -4,6 +4,8 @@ import type { SystemUnderTest } from "../../properties/contracts/system-checks.t
 import { getSettingValues, getSystemDriver } from "../../properties/contracts/system-checks.ts";
 import type { DrawnWorkload } from "../../sim/client/workload/workload.ts";
 import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
+import { listNativeNames } from "../../sim/parts/settings/setting.ts";
+import { parseNonNegative } from "../../sim/parts/text/number-syntax.ts";
 import type { DeployedTable } from "../engine/described-table.ts";
 import type { Case } from "../engine/scenario.ts";
 import { assignClients } from "../engine/table-topology.ts";
@@ -82,6 +84,17 @@ export function describeFittedDefault({ file, fitted }: ConfiguredSystem): reado
     `${joinWithAnd(names)} ${names.length > 1 ? "use" : "uses"} ${fitted.name}=${fitted.value}, because the default does not fit the file's nodes and settings`;
   return [{ position: file.entry.describe(""), isAtSystem: true, system: file.heading, describe }];
 }
+
+/** A name needs a unit on a real server if an older one, such as NAME_in_ms, has the unit in it. */
+export const describeMissingUnits = ({ system, assignments }: ConfiguredSystem): FileNote[] =>
+  assignments.flatMap(({ entry, name, value }) => {
+    const setting = system.settings.find((each) =>
+      listNativeNames(each).some((native) => native.startsWith(`${name}_in_`)),
+    );
+    if (setting === undefined || !parseNonNegative(value)) return [];
+    const describe = () => `${name}: ${value} has no unit, and is read as ${setting.value}`;
+    return { position: entry.describe(""), describe };
+  });
 
 const orderChecks = ["linearizable", "acknowledged-writes-survive", "no-stale-reads"];
 

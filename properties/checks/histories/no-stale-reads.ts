@@ -3,14 +3,13 @@ import { type History, isPaged, type Operation } from "../../../sim/client/histo
 import { type SimTime, toMs } from "../../../sim/kernel/time.ts";
 import { groupBy } from "../../../sim/parts/collections/group-by.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
-import {
-  createUnknownFinding,
-  defineHistoryCheck,
-  type Finding,
-  type HistoryCheck,
-} from "../../contracts/property.ts";
+import { defineHistoryCheck, type Finding, type HistoryCheck } from "../../contracts/property.ts";
 import { getRegionlessItemName } from "../../history-analysis/global-item-name.ts";
-import { observesState, requireObservedWrite } from "../../history-analysis/observed-writes.ts";
+import {
+  explainMissingRequests,
+  observesState,
+  requireObservedWrite,
+} from "../../history-analysis/observed-writes.ts";
 import { findItemsWithoutPositions } from "../../history-analysis/positions.ts";
 import { renumberReusedPositions } from "../../history-analysis/reused-positions.ts";
 import {
@@ -42,8 +41,7 @@ export const noStaleGets = defineHistoryCheck({
     const history = renumberReusedPositions(recorded);
     const { operations, finalState } = history;
     const reads = operations.filter(isCheckedRead);
-    if (reads.length === 0)
-      return createUnknownFinding("the workload completed no read; add such requests");
+    if (reads.length === 0) return explainMissingRequests(operations, "read");
     const proven = new Set(listStaleReads(history));
     const classify = createFreshnessClassifier(operations);
     const results = reads.map((read) => {

@@ -279,7 +279,9 @@ function explainNeedForRepair(run: RunConditions): string | false {
     (!getConfig(run).hintedHandoff && "hinted handoff is off") ||
     ((marks.has("hint-dropped") || computeHealingTimes(run).isPurging) && "hints expire") ||
     (faults.some(({ kind }) => crashKinds.includes(kind)) &&
-      "a coordinator can stop before it has flushed a hint") ||
+      (getConfig(run).commitlogSync === "periodic"
+        ? "a node that stops can lose the end of its commit log and its newest hints"
+        : "a node that stops can lose its newest hints")) ||
     (getTracker(world).ring.changedAt > 0 && "hints do not follow a ring change") ||
     (marks.has("paxos-finished-for-another") && "a repeated Paxos proposal leaves no hints")
   );

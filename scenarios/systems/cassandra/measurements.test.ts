@@ -223,3 +223,36 @@ test.serial("the throttle accepts the units of cassandra.yaml, and KiB without o
   for (const text of ["", "-1", "fast", "5s", "1B"])
     t.throws(() => parse(text), { message: /KiB/ });
 });
+
+test.serial("a restart that outlasts the workload gets a warning", async (t) => {
+  const warn = async (duration: string) =>
+    (
+      await run(`systems: [cassandra]
+workload: { rate: 2/s }
+faults: [{ at: 1s, restart: storage-a-1 }]
+duration: ${duration}`)
+    )[0].warnings;
+  t.regex(`${await warn("4s")}`, /takes 17\ss \(restartTime\), but the workload ends after 3\ss/);
+  t.notRegex(`${await warn("18s")}`, /restartTime/);
+});
+
+test.serial("a number without the unit that cassandra.yaml requires gets a note", async (t) => {
+  const listNotes = async (setting: string) => {
+    const notes: string[] = [];
+    const text = `systems: [cassandra]\nsettings: { ${setting} }`;
+    await parseScenario(text, { onNote: (note) => notes.push(note) });
+    return notes.join();
+  };
+  t.regex(await listNotes("max_hint_window: 3"), /3 has no unit, and is read as 3ms$/);
+  for (const setting of ["max_hint_window: 3h", "max_hint_window_in_ms: 3", "gc_grace_seconds: 3"])
+    t.is(await listNotes(setting), "");
+});
+
+test.serial("an unknown result does not ask for requests that were sent but failed", async (t) => {
+  const [{ properties }] = await run(`systems: [cassandra:QUORUM+SERIAL]
+topology: { dataCenters: { east: { nodes: 3 }, west: { nodes: 3 } }, roundTrip: 1500ms }
+workload: { rate: 5/s, keys: 1, requests: compare-and-set }
+duration: 3s
+expect: { holds: [linearizable] }`);
+  t.regex(properties.find(({ name }) => name === "linearizable")!.reason, /requests failed$/);
+});

@@ -50,7 +50,11 @@ const roundTripRows: Rows = (
 const deleteRows: Rows = (
   [
     ["down for longer than gc_grace_seconds", { away: "120s" }, 1],
-    ["down for less than gc_grace_seconds, without repair", { away: "20s" }, 1],
+    [
+      "down for less than gc_grace_seconds but past the hint window, without repair",
+      { away: "20s" },
+      1,
+    ],
     [
       "down for less than gc_grace_seconds, and repaired in time",
       { away: "20s", repairEvery: "30s" },

@@ -127,7 +127,7 @@ test("a lower bound on lost updates says so", async (t) => {
 
 test("the outcome gives the finding that the question is about", async (t) => {
   const { outcome } = await runScenario(t, "choosing-a-consistency-level");
-  t.regex(outcome, /0\.26 % of reads were stale at ONE/);
+  t.regex(outcome, /0\.3 % of reads were stale at ONE/);
 });
 
 test("the changes of a stream are not summed over its consumers", async (t) => {

@@ -29,7 +29,9 @@ export const withPatroniCluster: WithCluster = async (plan, hosts, _log, use) =>
   );
   const etcd = etcdHosts.map((host) => createEtcd(host, etcdHosts));
   for (const server of [...etcd, first!]) await server.start();
-  await poll(() => queryAsSuperuser(first!.host, "CREATE ROLE application LOGIN"));
+  // In strict mode, a synchronous commit would wait for a standby that has not started yet.
+  const createRoleSql = "SET synchronous_commit = local; CREATE ROLE application LOGIN";
+  await poll(() => queryAsSuperuser(first!.host, createRoleSql));
   const isSynchronous = plan.settings.synchronous_mode === true;
   for (const [index, server] of standbys.entries()) {
     await server.start();
@@ -100,8 +102,11 @@ function writeConfig(
     // resumes after a pause then takes the lock back, and its successor's writes are lost.
     etcd: { hosts: etcdHosts.map(({ ip }) => `${ip}:2379`) },
     bootstrap: {
-      // Without pg_rewind, a former primary could not rejoin.
-      dcs: { ...settings, postgresql: { use_pg_rewind: true } },
+      // Without pg_rewind, a former primary could not rejoin. The model has no connection limit.
+      dcs: {
+        ...settings,
+        postgresql: { use_pg_rewind: true, parameters: { max_connections: 700 } },
+      },
     },
     postgresql: {
       listen: `${host.ip}:5432`,

@@ -4,9 +4,10 @@
  */
 
 import type { ModelVersion } from "./model-version.ts";
+import type { Distribution } from "./random/distribution.ts";
 import type { Address, AnyRole } from "./role.ts";
 import type { Duration } from "./time.ts";
-import type { ConnectionSpec, MachineSpec, NetworkSpec, Placement } from "./topology.ts";
+import type { ConnectionSpec, MachineSpec, Placement } from "./topology.ts";
 
 export interface Zone {
   readonly name: string;
@@ -64,7 +65,12 @@ export interface Plan {
   /** The faults are random, and find more bugs if servers start without delay. Defaults to false. */
   readonly hasQuickRestarts?: boolean | undefined;
   /** The delays that a server would have measured before the run. Defaults to none. */
-  readonly delays?: Pick<NetworkSpec, "withinZone" | "acrossZones" | "pairs">;
+  readonly delays?: {
+    readonly withinZone: Distribution;
+    readonly acrossZones: Distribution;
+    /** Overrides for specific zone pairs, keyed by "source>destination". */
+    readonly pairs?: Readonly<Record<string, Distribution>>;
+  };
   /** In order of time. Defaults to none. */
   readonly membership?: readonly MembershipChange[] | undefined;
   /** Set only in the replay of an earlier release. */

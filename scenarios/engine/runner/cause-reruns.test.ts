@@ -86,6 +86,7 @@ test("a fault that needs either of two others is not called the only cause", (t)
   t.is(tests[0], undefined, "any two of three pauses suffice");
   const { headline } = run(`
 systems: [cassandra:QUORUM]
+settings: { gossipSettleRounds: 0, commitlogSync: batch }
 faults:
   - { at: 2s, crash: storage-a, until: 18s }
   - { at: 5s, crash: storage-b, until: 10s }

@@ -21,7 +21,7 @@ export function checkRegisterHistory(history: ObjectHistory, file: RegisterFile)
   const strict = checkInitialValues(build(strictDialect), { ...file, dialect: strictDialect });
   if (strict.verdict === "holds") return outcome;
   const sentence =
-    "it is linearizable if reads of nil are ignored, as in Knossos, but they may show a lost write";
+    "it is linearizable if reads of nil are ignored, as in Knossos, but they may show a lost write or another initial value";
   return { ...strict, verdict: "unknown", sentence };
 }
 

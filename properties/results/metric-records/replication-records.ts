@@ -91,7 +91,10 @@ export const replication = {
         "Share of the items read from an index that do not reflect the reader's own last write.",
     },
   ),
-  hintsDropped: count("hints dropped", only("cassandra"), harmful),
+  hintsDropped: count("hints dropped", only("cassandra"), harmful, {
+    description:
+      "Hints that were not stored because the hint window had ended, or that a node lost when it stopped.",
+  }),
   elections: count("elections", only(...databasesWith.elections)),
   electionsStarted: count("elections started", dynamodb),
   electionsAbandoned: count("elections abandoned", dynamodb),

@@ -5,6 +5,7 @@ import { seconds, toSeconds } from "../../../sim/kernel/time.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
 import { getReplicas } from "../../../sim/systems/cassandra/placement.ts";
 import { hasRingChanges } from "../../../sim/systems/cassandra/ring-status.ts";
+import { type NodeState, predatesMeasurements } from "../../../sim/systems/cassandra/state.ts";
 import type { World } from "../../contracts/property.ts";
 import type { Recorder } from "../../contracts/system-checks.ts";
 import type { Measure, Measures } from "../../results/measure.ts";
@@ -23,9 +24,18 @@ export function recordCassandra(): Recorder {
   let nextSampleTime = seconds(1);
   let mostlyMissing: number | undefined;
   let lastPlacement = "";
+  const lastStates = new Map<string, NodeState>();
+  let lostHints = 0;
   return {
     observer: {
-      onStep(_step, world) {
+      onStep(step, world) {
+        const roleStep = step.by(node);
+        if (roleStep !== undefined) {
+          const { address, state } = roleStep.actor;
+          if (roleStep.event === undefined)
+            lostHints += countLostHints(lastStates.get(address), state);
+          lastStates.set(address, state);
+        }
         if (world.now < nextSampleTime) return;
         nextSampleTime = seconds(Math.floor(toSeconds(world.now)) + 1);
         divergent = Math.max(divergent, countDivergent(world.instancesOf(node)));
@@ -40,7 +50,7 @@ export function recordCassandra(): Recorder {
       return withReleasedNames({
         divergentKeysPeak: { value: divergent, unit: "count" },
         hintsStored: countMark("hint-kept"),
-        hintsDropped: countMark("hint-dropped"),
+        hintsDropped: { value: countMark("hint-dropped").value + lostHints, unit: "count" },
         readRepairs: countMark("read-repair"),
         speculativeRetries: countMark("speculative-retry"),
         ...(mostlyMissing === undefined
@@ -50,6 +60,15 @@ export function recordCassandra(): Recorder {
       });
     },
   };
+}
+
+/** Counts the hints that a node had when it stopped, but did not recover. */
+function countLostHints(stopped: NodeState | undefined, started: NodeState): number {
+  if (stopped === undefined || predatesMeasurements(started)) return 0;
+  let count = 0;
+  for (const [to, hints] of stopped.hints)
+    for (const id of hints.keys()) if (!started.hints.get(to)?.has(id)) count += 1;
+  return count;
 }
 
 function measureQueryFanOut({ operations }: History, contacted: number): Measures {

@@ -40,6 +40,14 @@ test("a count that stayed at zero meets max: 0 and misses min: 1", async (t) => 
   t.is(verdicts.requestsThrottled, "broken");
 });
 
+test("a bound on an error that did not occur names the errors that did", async (t) => {
+  const { result } = await check(
+    "systems: cassandra:ALL\nfaults: [{ at: 0s, kill: storage-a-1 }]\nsettings: { write_request_timeout: 100ms }",
+    "failedWithNothing: {max: 0}",
+  );
+  t.regex(result.sentence, /this run has .*failedWithWriteTimeout/);
+});
+
 test("a metric without a value makes the run unknown, with the reason", async (t) => {
   for (const [bound, reason] of [
     ["fullyReplicatedAfter: {max: 1min}", /no replica was replaced/],

@@ -227,18 +227,25 @@ const absenceReasons: readonly (readonly [names: RegExp, reason: string])[] = [
     "no client on that side of a network partition sent such a request",
   ],
   [/(Before|During|After)Faults/, "no such request succeeded in that period"],
-  [
-    /^(rejected|failed)With/,
-    "no request ended with an error of this name; to allow none, bound requestsRejected or requestsWithUnknownOutcome",
-  ],
   [/Latency/, "no such request succeeded"],
 ];
 
-const explainAbsence = (name: string, metrics: Measures): string =>
-  metrics.requests === undefined
-    ? "the workload sent no request"
-    : (absenceReasons.find(([names]) => names.test(name))?.[1] ??
-      "this run did not measure it; --verbose lists its metrics");
+const isErrorCount = (name: string): boolean => /^(rejected|failed)With/.test(name);
+
+function explainAbsence(name: string, metrics: Measures): string {
+  if (metrics.requests === undefined) return "the workload sent no request";
+  if (!isErrorCount(name))
+    return (
+      absenceReasons.find(([names]) => names.test(name))?.[1] ??
+      "this run did not measure it; --verbose lists its metrics"
+    );
+  const counted = Object.keys(metrics).map(toStandardMetric).filter(isErrorCount);
+  const advice =
+    counted.length > 0
+      ? `this run has ${counted.join(", ")}`
+      : "to allow none, bound requestsRejected or requestsWithUnknownOutcome";
+  return `no request ended with an error of this name; ${advice}`;
+}
 
 const isGlobalTable = ({ regions = [], strong }: DeployedTable): boolean =>
   regions.length > 1 && strong === undefined;

@@ -207,6 +207,16 @@ for (const [check, settings] of [
   );
 }
 
+test.serial("hintsDropped counts the hints that a kill loses", async (t) => {
+  const count = async (stop: string) => {
+    const [{ get }] = await run(stoppedCoordinator(stop, "W: ONE", "recovers-after-healing"));
+    return [get("hintsDropped"), get("hintsStored")] as const;
+  };
+  const [dropped, stored] = await count("kill");
+  t.true(dropped > stored / 4 && dropped < stored, `${dropped} of ${stored}`);
+  t.is((await count("restart"))[0], 0);
+});
+
 test.serial("lost hints do not excuse a node that forgets a flushed one", async (t) => {
   const settings = "W: ONE, bug: hint-forgotten-when-sent";
   const [{ broken }] = await run(stoppedCoordinator("kill", settings, "recovers-after-healing"));

@@ -230,8 +230,7 @@ test.serial("the throttle accepts the units of cassandra.yaml, and KiB without o
       "hintedHandoffThrottle",
     );
   for (const text of ["2048", "2048KiB", "2MiB", "2 MB/s"]) t.is(parse(text), "2048KiB");
-  for (const text of ["", "-1", "fast", "5s", "1B"])
-    t.throws(() => parse(text), { message: /KiB/ });
+  for (const text of ["", "-1", "fast", "5s"]) t.throws(() => parse(text), { message: /KiB/ });
 });
 
 test.serial("a restart that outlasts the workload gets a warning", async (t) => {

@@ -19,8 +19,9 @@ const hintedHandoffThrottle: Setting<number> = {
   parse(input) {
     const [, digits = "", unit = "KiB"] = /^(.*?) ?(B|[KMG]i?B)?(?:\/s)?$/.exec(input) ?? [];
     const value = Math.ceil((parseNonNegative(digits) ?? Number.NaN) * unitBytes[unit[0]!]!);
-    if (!Number.isSafeInteger(value)) return { expected: "a size such as 1024KiB or 10MiB" };
-    return value > 0 && value < kibibyte ? { expected: "at least 1KiB, or 0KiB" } : { value };
+    return Number.isSafeInteger(value)
+      ? { value }
+      : { expected: "a size such as 1024KiB or 10MiB" };
   },
 };
 

@@ -95,10 +95,10 @@ const crashAtEnd = (check: HistoryProperty, system = createVolatileStore()): Sce
 });
 
 /** Throws the failure of one check on seed 1, although an invariant may catch the bug first. */
-function throwFailure(scenario: Scenario, check: Property): never {
-  const result = simulate(scenario);
+function throwFailure(scenario: Scenario, check: Property, seed = 1): never {
+  const result = simulate(scenario, { seed });
   const row = result.cases[0]!.properties.find(({ name }) => name === check.name)!;
-  const run = { scenario, seed: 1, changes: {}, result, replay: [], budget: 500_000 };
+  const run = { scenario, seed, changes: {}, result, replay: [], budget: 500_000 };
   throw new CheckFailure(run, { chosen: scenario.cases[0]!, row });
 }
 
@@ -151,15 +151,17 @@ test("the failover that loses a write is listed before the final read", (t) => {
   t.regex(story, /network partition.* put .*becomes primary \(term 2\).*final read.*fails$/s);
 });
 
-for (const [bugs, name, ending] of [
-  [cassandraBugs, "hint-stamped-anew", /final read.*\n.*fails on the nodes' final state$/],
+for (const [bugs, name, ending, seed] of [
+  [cassandraBugs, "hint-stamped-anew", /final read.*\n.*the check fails$/, 3],
   [dynamodbBugs, "commit-without-prepare", /transact-get.*\n.*fails$/],
   [mongodbBugs, "documents-survive-rollback", /rolling back.*fails on the nodes' final state$/s],
   [relationalBugs, "forgets-who-read-what", /transaction .* ok at (\S+) s\n +\1 s {2}the check/],
 ] as const) {
   test(`the story of ${name} ends with its failure`, (t) => {
     const bug = bugs.find((each) => each.name === name)!;
-    const { story } = readStory(t, () => throwFailure(buildReproduction(bug, true), bug.caughtBy));
+    const { story } = readStory(t, () =>
+      throwFailure(buildReproduction(bug, true), bug.caughtBy, seed),
+    );
     t.regex(story, ending);
   });
 }

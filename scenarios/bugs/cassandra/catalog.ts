@@ -80,7 +80,8 @@ export default [
     },
   }),
   defineBug("hint-forgotten-when-sent", cassandraReplicasConverge, {
-    faults: [crash(outage), packetLoss({ share: 0.3, from: seconds(4), until: seconds(5) })],
+    // A crash would lose hints without the bug, too.
+    faults: [cut(partition), packetLoss({ share: 0.3, from: seconds(3.5), until: seconds(5) })],
   }),
   defineBug("hint-stamped-anew", acknowledgedWritesSurvive, {
     workload: createWorkload({ put: 1 }, 40),

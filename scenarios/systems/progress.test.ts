@@ -102,9 +102,12 @@ test("a retried put that another Region overtakes is no false alarm", (t) => {
 
 test("two of three replicas elect a leader after a handover between them is lost", (t) => {
   const scenario = fuzzScenario("dynamodb", fuzzGenerators.get("dynamodb")!);
+  // The seeds lose the handover only with the packet loss of that release.
+  const released = mapScenario(scenario, getReleaseAdapter({ version: "0.7.0" }).adaptScenario);
   for (const seed of [794, 837]) {
     t.is(simulate(scenario, { seed }).verdict, "holds");
-    t.is(simulate(scenario, { seed, settings: { preVoteAsksSuccessor: "off" } }).verdict, "broken");
+    t.is(simulate(released, { seed }).verdict, "holds");
+    t.is(simulate(released, { seed, settings: { preVoteAsksSuccessor: "off" } }).verdict, "broken");
   }
 });
 

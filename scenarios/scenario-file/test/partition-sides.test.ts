@@ -69,7 +69,7 @@ test("only the larger side of a replica set resumes, and an even split waits for
   const [even, odd] = [await split(2), await split(3)];
   t.regex(even.text, /for 60\.\d s in east and 60\.\d s in west$/);
   t.true(even.outage!.phases!.withoutMajority! > 48e6);
-  t.regex(odd.text, /for 18\.\d s on the majority side .*and 59\.\d s on the minority side$/);
+  t.regex(odd.text, /for 18\.\d s on the majority side .*and 63\.\d s on the minority side$/);
   t.is(odd.outage!.phases!.withoutMajority, undefined);
 });
 

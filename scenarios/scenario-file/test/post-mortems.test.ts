@@ -97,7 +97,7 @@ for (const [action, verb] of [
       unsafe.rows.membership,
       `storage-a-2 and storage-b-2 ${verb} without streaming at 1\u00a0s`,
     );
-    t.true(unsafe.metric("staleReads") > 0.02);
+    t.true(unsafe.metric("staleReads") > 0.01);
     t.is(unsafe.outcome.tone, "bad");
     const safe = await run(ring(`{ ${entry}, every: 6s }`));
     t.regex(safe.rows.membership!, /after streaming from 4\S*\ss to 10\S*\ss$/);

@@ -45,5 +45,14 @@ export default {
     // The full tier installs these outside the project.
     ...["@automerge/automerge", "broadcast-channel", /^pouchdb/, "skiff"],
   ],
-  ignoreBinaries: ["initdb", "ip", "mysqld", "postgres", "redis-server", "terraform"],
+  ignoreBinaries: [
+    "initdb",
+    "ip",
+    "javac",
+    "mvn",
+    "mysqld",
+    "postgres",
+    "redis-server",
+    "terraform",
+  ],
 };

@@ -17,4 +17,4 @@ settings: { clockError: 1ms }
 workload: { rate: 20/s }
 faults:
   - { at: 30s, outage: east, for: 2min }
-duration: 3min
+duration: 150s

@@ -111,7 +111,9 @@ export class EvidenceTotals {
       ...counts,
       checks: sortByKey(this.checks).map(([name, count]) => ({ name, runs: count })),
       skipped: summarizeReasons(this.reasons, "most often because "),
-      ...(this.caveats.size > 0 && { caveats: summarizeReasons(this.caveats, "most often ") }),
+      ...(this.caveats.size > 0 && {
+        caveats: summarizeReasons(this.caveats, "the most common caveat: "),
+      }),
     };
   }
 }

@@ -35,7 +35,7 @@ test.serial(
       t.true(text.includes(`\n  ${row}\n`), row);
     const prose = text.replaceAll("\n", " ");
     t.regex(prose, /For 1\.92 s if it is the leader, because .* the old lease of 2 s must pass/);
-    t.regex(prose, /Cassandra's driver sends requests to unreachable nodes/);
+    t.regex(prose, /Cassandra's driver can send a third of the minority's requests to unreachable/);
     t.regex(prose, /One key lives in one partition/);
     t.notRegex(text, /✖|checks? passed/);
     t.regex(text, /^verdict: holds — Every case behaved .* Checks: --verbose$/m);

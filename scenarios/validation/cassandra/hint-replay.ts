@@ -50,8 +50,8 @@ export const hintReplay: Model<typeof settings, Duration | undefined> = {
 };
 
 /**
- * Measures the time from the first hint sent to the last hint received. Returns undefined if some
- * never arrive.
+ * Measures how long the throttle takes for all hints. The first hint does not wait, so N hints
+ * show N - 1 intervals. Returns undefined if some never arrive, or if there is no interval.
  */
 function measureReplayTime(
   { written, throttle }: Config,
@@ -87,5 +87,6 @@ function measureReplayTime(
     faults: [crashFault(crash({ machine: crashed, from: seconds(20), until: seconds(40) }))],
     observers: [observer],
   });
-  return arrived.size < samples ? undefined : ((lastReceivedAt - firstSentAt) as Duration);
+  if (arrived.size < samples || samples < 2) return undefined;
+  return Math.round(((lastReceivedAt - firstSentAt) * samples) / (samples - 1)) as Duration;
 }

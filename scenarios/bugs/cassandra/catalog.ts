@@ -80,8 +80,14 @@ export default [
     },
   }),
   defineBug("hint-forgotten-when-sent", cassandraReplicasConverge, {
-    // A crash would lose hints without the bug, too.
-    faults: [cut(partition), packetLoss({ share: 0.3, from: seconds(3.5), until: seconds(5) })],
+    // No read or later write repairs the row of a lost hint.
+    workload: createWorkload({ put: 1 }, 10_000, 40),
+    // A crash would lose hints without the bug, too. The loss ends early, so that correct nodes
+    // have resent every hint when the check runs.
+    faults: [
+      cut({ ...partition, until: seconds(2) }),
+      packetLoss({ share: 0.3, from: seconds(2), until: seconds(3.5) }),
+    ],
   }),
   defineBug("hint-stamped-anew", acknowledgedWritesSurvive, {
     workload: createWorkload({ put: 1 }, 40),

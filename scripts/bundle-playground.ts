@@ -33,6 +33,28 @@ const omitReportScript: Plugin = {
   },
 };
 
+/** The same module adds the playground's own style sheet to those pages. */
+const omitStyleSheet: Plugin = {
+  name: "omit-style-sheet",
+  setup(bundler) {
+    bundler.onLoad({ filter: /layout.html-page\.ts$/ }, ({ path }) => ({
+      contents: readFileSync(path, "utf8").replace(/(?<=<style>).*(?=<\/style>)/, ""),
+      loader: "ts",
+    }));
+  },
+};
+
+/** The sentences in the schema are for editors and for the command line's corrections. */
+const omitSchemaText: Plugin = {
+  name: "omit-schema-text",
+  setup(bundler) {
+    bundler.onLoad({ filter: /scenario-file.schema.(\w+-)?schema\.ts$/ }, ({ path }) => ({
+      contents: readFileSync(path, "utf8").replaceAll(/(?<=[ (])"[A-Z][^"\n]* [^"\n]*\."/g, '""'),
+      loader: "ts",
+    }));
+  },
+};
+
 /** The simulator with every scenario, as one script for a browser's worker. */
 export async function bundlePlayground(): Promise<string> {
   const imports = listScenarioSources().map(
@@ -42,5 +64,8 @@ export async function bundlePlayground(): Promise<string> {
 import { loadHclParser } from "./scripts/browser-modules/hcl-parser.js";
 const scenarios = { ${imports.join(", ")} };
 serve(self, scenarios, loadHclParser);`;
-  return shortenNames(await bundleWorker(contents, [omitScenarioText, omitReportScript]));
+  const plugins = [omitScenarioText, omitReportScript, omitStyleSheet, omitSchemaText];
+  // Inlined functions are shorter, but compress worse.
+  const compress = { passes: 1, inline: 0, reduce_funcs: false } as const;
+  return shortenNames(await bundleWorker(contents, plugins), compress);
 }

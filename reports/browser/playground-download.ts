@@ -1,6 +1,6 @@
 /**
- * The playground's worker writes pages without their script. The playground has that script at its
- * end instead, so that the lab starts before it has loaded.
+ * The playground's worker writes pages without their script and style sheet. The playground has that
+ * script at its end instead, so that the lab starts before it has loaded, and uses the same styles.
  */
 
 import { getById } from "./dom.ts";
@@ -13,5 +13,8 @@ export async function completePage(page: string): Promise<Blob> {
   const script = document.createElement("script");
   const placeholder = script.outerHTML;
   script.textContent = getById("report-script").textContent;
-  return new Blob([page.replace(placeholder, () => script.outerHTML)], { type: "text/html" });
+  const complete = page
+    .replace("<style></style>", () => document.querySelector("style")!.outerHTML)
+    .replace(placeholder, () => script.outerHTML);
+  return new Blob([complete], { type: "text/html" });
 }

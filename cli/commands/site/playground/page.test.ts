@@ -216,6 +216,7 @@ settings: {bug: read-without-lease}
       await download.saveAs(join(cli.directory, "report.html"));
       const report = readFileSync(join(cli.directory, "report.html"), "utf8");
       t.true(report.includes(`<script>${reportScript.text}</script>`));
+      t.true(report.includes(/<style>.+?<\/style>/s.exec(await buildPage())![0]));
       const { out, err } = await cli.type("replay", "report.html");
       t.regex(out, /identical/, err);
       t.true(out.includes(await getFingerprint()), out);

@@ -31,7 +31,10 @@ export function toConsistencySettings({
 }: ConsistencyOptions): Omit<FleetOptions, "tables"> {
   if (calm) {
     const immediateStreams = { streamDelay: us(1), streamDelayP99: us(1) };
+    // Without throttling, large items would queue on a node until the routers time out.
+    const unlimitedNodes = { nodeCpuTimePerRcu: us(0), nodeCpuTimePerWcu: us(0), diskBandwidth: 0 };
     return {
+      ...unlimitedNodes,
       gsiPropagationMode: "synchronous",
       admission: "none",
       ...immediateStreams,

@@ -60,7 +60,11 @@ export const updateTable: Handler<"UpdateTable"> = async (request, context) => {
   };
   saveTable(account, changed);
   region.changeTable(toTableSpec(changed));
-  return { TableDescription: describeTable(await completeIfImmediate(context, changed), context) };
+  const completed = await completeIfImmediate(context, changed);
+  // The response shows a new GSI as CREATING, even if it is ready for the next request.
+  const createsIndex = request.GlobalSecondaryIndexUpdates?.some(({ Create }) => Create);
+  const shown = createsIndex ? { ...completed, globals: changed.globals } : completed;
+  return { TableDescription: describeTable(shown, context) };
 };
 
 /** The table stays ACTIVE if only the throughput of its GSIs changes. */

@@ -37,6 +37,20 @@ export function findLibraries() {
   return existsSync(join(folder, "node_modules/.package-lock.json")) ? folder : undefined;
 }
 
+/** The AWS SDKs that the presets are compared with, and a file that shows each installation is complete. */
+const sdkFiles = {
+  "sdk-javascript": "node_modules/.package-lock.json",
+  "sdk-java": ".",
+  "sdk-java-2.57": ".",
+  "sdk-python": "bin/python",
+};
+
+/** @param {keyof typeof sdkFiles} name */
+export function findSdk(name) {
+  const folder = resolve(installed, name);
+  return existsSync(join(folder, sdkFiles[name])) ? folder : undefined;
+}
+
 /** Finds the Node version on which the work gate's counts were measured. */
 export function findPinnedNode() {
   const { node } = JSON.parse(readFileSync(new URL("bench/work-counts.json", root), "utf8"));
@@ -52,9 +66,23 @@ export const checkerData = process.env.CHECKER_DATA
 /** @type {Readonly<Record<string, () => string | undefined>>} */
 const programs = {
   ...Object.fromEntries(
-    ["aws", "bash", "git", "mongod", "mysqld", "postgres", "redis-server", "sh"].map((name) => [
+    [
+      "aws",
+      "bash",
+      "git",
+      "javac",
+      "mvn",
+      "mongod",
+      "mysqld",
+      "postgres",
+      "redis-server",
+      "sh",
+    ].map((name) => [name, () => findPrograms(name)[0]]),
+  ),
+  ...Object.fromEntries(
+    Object.keys(sdkFiles).map((name) => [
       name,
-      () => findPrograms(name)[0],
+      () => findSdk(/** @type {keyof typeof sdkFiles} */ (name)),
     ]),
   ),
   boto3: findPythonWithBoto3,

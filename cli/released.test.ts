@@ -166,6 +166,11 @@ for (const [version, names] of Object.entries({
     "late-probe.json",
     "clock-back.json",
     "delayed-deadlines.json",
+    // These presets have changed since.
+    "java-retries.json",
+    "java-pool.json",
+    "ycsb-a.json",
+    "ycsb-f.json",
   ],
 }))
   for (const name of names) {

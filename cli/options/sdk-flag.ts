@@ -12,7 +12,7 @@ export interface SdkFlag {
 export const sdkOption = (): Option =>
   new Option(
     "--sdk <name>",
-    "the AWS SDK whose retry policy DynamoDB clients use: javascript (default), java or botocore-1.43",
+    "the AWS SDK whose retry policy DynamoDB clients use: javascript (default), java, java-2.57 or botocore-1.43",
   );
 
 /** Converts the flag to the equivalent `--set` argument. */

@@ -140,11 +140,17 @@ function listFailureProblems(
       const quota =
         index === all.findLastIndex((each) => each.name !== "rejected") &&
         describeDeniedRetries(requests!);
-      const cause = [limit, quota].filter(Boolean).join("; ") || undefined;
+      const cause =
+        [limit, describePoolTimeouts(members), quota].filter(Boolean).join("; ") || undefined;
       const text = `${shareText(count / total)} of requests ${name}`;
       return { failure: name, ...degraded(text, "availability", cause) };
     });
 }
+
+const describePoolTimeouts = (failures: readonly FailureCount[]): string | undefined =>
+  failures.some(({ reason }) => reason === "connection-pool-timeout")
+    ? "the client's connections stayed busy"
+    : undefined;
 
 function describeUnsupported(failures: readonly FailureCount[]): string | undefined {
   const counts = failures

@@ -49,6 +49,7 @@ export function listFindingRows(result: CaseResult, maxEntries = 3): readonly Fi
     ...listLagRows(result, facts),
     ["replacement", (facts.repairs ?? []).map(describeRepair)],
     ["timeout", describeAssumedTimeout(facts)],
+    ["clients", facts.sdkVersions ?? []],
   ];
   const rows = groups.flatMap(([name, texts, summaries = []]) => {
     const named = summaries.slice(maxEntries, maxEntries + maxSummaries);

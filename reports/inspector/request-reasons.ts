@@ -27,6 +27,7 @@ const errorMeanings = new Map(
     "connection-reset": "its connection broke before a response arrived",
     "connection-refused": "no process was listening at the server",
     "connection-timeout": "no connection to the server could be opened in time",
+    "connection-pool-timeout": "none of the client's connections became free in time",
   }),
 );
 

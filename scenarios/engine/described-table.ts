@@ -66,6 +66,8 @@ export interface DeployedTable extends DescribedTable {
   readonly prefixKeys?: true;
   /** The user described no table, so this one is as large as the workload needs. */
   readonly isImplicit?: true;
+  /** Sentences about the defaults of the file's workload, which `--workload` replaces. */
+  readonly workloadNotes?: readonly string[];
   /** The workload of a scenario file as flags, if they can express it. */
   readonly workloadOptions?: Readonly<Record<string, string>>;
   /** A key of the table that a plan does not model. */

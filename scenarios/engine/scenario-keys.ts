@@ -38,6 +38,7 @@ const clientKeys = {
   transactionAttempts: true,
   adaptiveRetryMode: true,
   connectionTimeout: true,
+  connectionAcquisitionTimeout: true,
   sdk: true,
 } as const;
 

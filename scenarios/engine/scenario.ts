@@ -220,7 +220,7 @@ export interface Scenario {
   readonly extension?: Pick<Scenario, "faults" | "duration"> & { readonly note: string };
   /** Set by `compare`, and by `replay` for releases up to 0.5.0: identical cases are not merged. */
   readonly keepsIdenticalCases?: true;
-  /** Set by `replay` for releases up to 0.5.0, in which `client.sdk` selected other values. */
+  /** Set by `replay` for releases up to 0.7.0, in which `client.sdk` selected other values. */
   readonly sdkPresets?: Readonly<Record<string, Partial<AliasedClientSettings>>>;
   /** Set in shrunk scenarios: creates the source of the run's random values. */
   readonly draws?: () => DrawSource;

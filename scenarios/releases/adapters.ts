@@ -2,8 +2,9 @@
 
 import type { Variant } from "../../properties/results/study-result.ts";
 import { poisson } from "../../sim/client/workload/arrivals.ts";
-import type { Workload } from "../../sim/client/workload/workload.ts";
+import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
 import type { ModelVersion } from "../../sim/kernel/model-version.ts";
+import { seconds } from "../../sim/kernel/time.ts";
 import { sdks } from "../../sim/systems/dynamodb/driver.ts";
 import { coreScenarios } from "../catalog/core-scenarios.ts";
 import { mapWorkloads } from "../engine/overrides/map-workloads.ts";
@@ -32,6 +33,8 @@ export interface ReleaseAdapter {
   readonly loadReleasedScenario?: (name: string) => Promise<Scenario | undefined>;
   /** Also receives each scenario that is generated for a seed or built for a table. */
   readonly adaptScenario: (scenario: Scenario, changes?: Variant["values"]) => Scenario;
+  /** Receives the workload of `--workload preset:NAME`. */
+  readonly adaptPreset?: (workload: Workload) => Workload;
   readonly loadFuzzer?: () => Promise<Fuzzer>;
   /** The fuzzer rebuilds a seed's system, clients and network, but not its requests and faults. */
   readonly hasPartialFuzzer?: true;
@@ -110,20 +113,38 @@ const withEarlierPrograms = (scenario: Scenario): Scenario => ({
   cases: scenario.cases.map(withEarlierProgram),
 });
 
+/** `java` stood for version 2.57, and waited for a connection without a limit. */
+const sdkPresets070 = {
+  ...sdks.figures,
+  java: { ...sdks.figures["java-2.57"], connectionAcquisitionTimeout: seconds(0) },
+};
+
 /** No SDK had a timeout, and Java had the default retry cost. */
-const earlierSdkPresets = Object.fromEntries(
-  Object.entries(sdks.figures).map(([name, { timeout: _, ...preset }]) => [
+const sdkPresets050 = Object.fromEntries(
+  Object.entries(sdkPresets070).map(([name, { timeout: _, ...preset }]) => [
     name,
     name === "java" ? { ...preset, transientRetryCost: 14 } : preset,
   ]),
 );
+
+/** The YCSB presets drew from a plain Zipf distribution, and F's writes were conditional updates. */
+function withEarlierYcsbRequests(workload: Workload): Workload {
+  if (isRecorded(workload) || workload.keys.kind !== "scrambled-zipf") return workload;
+  const { increment: conditionalUpdate = 0, ...mix } = workload.mix;
+  const keys = { ...workload.keys, kind: "zipf" } as const;
+  return { ...workload, keys, mix: { ...mix, conditionalUpdate } };
+}
 
 // Each adapter extends that of the next release, so a new difference is added only to the newest.
 
 const release070: ReleaseAdapter = {
   ...current,
   adaptSource: withEarlierExpectations,
-  adaptScenario: withEarlierExpectations,
+  adaptScenario: (scenario) => ({
+    ...withEarlierExpectations(scenario),
+    sdkPresets: sdkPresets070,
+  }),
+  adaptPreset: withEarlierYcsbRequests,
 };
 
 const release060: ReleaseAdapter = {
@@ -158,7 +179,7 @@ const release050: ReleaseAdapter = {
     }),
     usesEarlierWaits: true,
     keepsIdenticalCases: true,
-    sdkPresets: earlierSdkPresets,
+    sdkPresets: sdkPresets050,
   }),
   loadFuzzer: async () => (await import("./fuzzer-0.5.0.ts")).fuzzer,
 };

@@ -87,10 +87,8 @@ export function readFileSetup(file: Entry, readTableFile?: TableReader): FileSet
       ...(sortKey && { sortKey }),
       ...table,
       ...(transactions && { transactions }),
-      notes: [
-        ...(table.notes ?? []),
-        ...new Set(loads.flatMap((it) => describeDefaults(table, it))),
-      ],
+      notes: [...(table.notes ?? []), ...describeClientRegion(table)],
+      workloadNotes: [...new Set(loads.flatMap((it) => describeDefaults(table, it)))],
     },
     layout,
     load: { ...loads[0]!, duration: load.duration },
@@ -138,7 +136,6 @@ function describeDefaults(
   { fields, workload }: FileWorkload,
 ): readonly string[] {
   if (table.isImplicit) return [];
-  const { regions, everywhere } = table;
   const isUsed = {
     rate: fields.workers === undefined,
     writes: fields.requests === undefined,
@@ -152,11 +149,11 @@ function describeDefaults(
     .map((name) => `${name} ${workloadOptions[name].default.replaceAll("`", "")}`);
   const hasDefaultReads = isUsed.reads && fields.reads === undefined;
   const exception = hasDefaultReads ? " (unless the system names a level)" : "";
-  return [
-    ...(assumed.length > 0 ? [`Assumed in the workload: ${assumed.join(", ")}${exception}.`] : []),
-    ...(regions && !everywhere ? [`Clients are only in ${regions[0]} (allRegions).`] : []),
-  ];
+  return assumed.length > 0 ? [`Assumed in the workload: ${assumed.join(", ")}${exception}.`] : [];
 }
+
+const describeClientRegion = ({ isImplicit, regions, everywhere }: DeployedTable) =>
+  !isImplicit && regions && !everywhere ? [`Clients are only in ${regions[0]} (allRegions).`] : [];
 
 /**
  * One minute is enough for every system's failover at its defaults, and a capacity change takes two

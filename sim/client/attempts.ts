@@ -40,7 +40,7 @@ import { beginTransaction, onSessionResponse } from "./interactive.ts";
 import { planNextRound } from "./optimistic-locking.ts";
 import { scheduleThinkTime } from "./pacing.ts";
 import { scheduleReadBacks } from "./read-back.ts";
-import { countFailure, routeRequest } from "./region-routing.ts";
+import { countFailure, getEntry, routeRequest } from "./region-routing.ts";
 import { buildRequest } from "./request-builder.ts";
 import {
   classifyError,
@@ -51,7 +51,13 @@ import {
   spendQuota,
 } from "./retry.ts";
 import type { ErrorClass, ErrorName } from "./retry-policy.ts";
-import { ensureTimeoutTimer, sendOrQueue, sendQueued, updateRateLimiter } from "./send-queue.ts";
+import {
+  ensureTimeoutTimer,
+  sendOrQueue,
+  sendQueued,
+  takeExpiredAttempt,
+  updateRateLimiter,
+} from "./send-queue.ts";
 import { rereadAccount } from "./transfer-steps.ts";
 import { needsLastSeenValues } from "./workload/workload.ts";
 import { attachVersionContext, resolveCurrentCondition, valueToPut } from "./write-inputs.ts";
@@ -93,7 +99,17 @@ export function sendAttempt(
   if (logicalRequest.attempt > 0 && state.setup.driver.retries?.identifiesRetries)
     (request as { retryOf?: RequestId }).retryOf = firstAttemptId;
   effects.note(createInvokedFact(state, logicalRequest, request));
-  sendOrQueue(state, { logicalRequest, request }, at, effects);
+  sendOrQueue(state, { logicalRequest, request, queuedAt: at }, at, effects);
+}
+
+/** Fails an attempt that has waited too long for a connection. It was never sent. */
+export function onQueueTimeout(state: ClientState, at: LocalTime, effects: ClientEffects): void {
+  const expired = takeExpiredAttempt(state, at, effects);
+  if (expired === undefined) return;
+  const { logicalRequest, request: unsent, entry: sentTo = getEntry(state) } = expired;
+  const { request } = unsent;
+  const error = { kind: "rejected", request, reason: "connection-pool-timeout" } as const;
+  onErrorResponse(state, { logicalRequest, request, sentTo, deadline: at }, error, at, effects);
 }
 
 /** Times out overdue attempts. Their outcome is recorded as unknown. */

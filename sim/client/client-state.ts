@@ -165,6 +165,7 @@ export interface QueuedAttempt {
   /** The logical request that this attempt belongs to. */
   readonly logicalRequest: LogicalRequest;
   readonly request: Request;
+  readonly queuedAt: LocalTime;
   /** Set if the client can switch Regions while the attempt waits. */
   entry?: Address;
 }
@@ -213,6 +214,10 @@ export interface ClientState extends ConnectionHistory, EntryUser {
   pending: Map<RequestId, Attempt>;
   /** Requests waiting for a connection, in arrival order. Absent until one has to wait. */
   queued?: QueuedAttempt[];
+  /** True if a timer is set for the end of the longest wait for a connection. */
+  watchesQueue?: boolean;
+  /** Until this time, the queue waited for the rate limiter instead of a connection. */
+  rateLimitedUntil?: LocalTime;
   /** By entry point. Absent without a connection timeout. */
   idleConnections?: Record<string, number>;
   /** Requests waiting to be retried, by timer name. */

@@ -14,7 +14,13 @@ import { ms } from "../kernel/time.ts";
 import { emptyBucketMap } from "../parts/collections/bucket-map.ts";
 import { describeOperation } from "../parts/requests/describe.ts";
 import type { Request } from "../parts/requests/operation.ts";
-import { onAttemptTimeout, onResponse, sendAttempt, sendNextFinalRead } from "./attempts.ts";
+import {
+  onAttemptTimeout,
+  onQueueTimeout,
+  onResponse,
+  sendAttempt,
+  sendNextFinalRead,
+} from "./attempts.ts";
 import { isBatchTimer, onBatchTimer } from "./batches.ts";
 import type { Call } from "./call.ts";
 import type {
@@ -118,6 +124,7 @@ function onMessage(
 
 function onTimer(state: ClientState, timer: string, at: LocalTime, effects: ClientEffects): void {
   if (timer === "time-out") return onAttemptTimeout(state, at, effects);
+  if (timer === "connection-wait") return onQueueTimeout(state, at, effects);
   if (timer === "sending-rate") return sendQueued(state, at, effects);
   if (timer === "audit") return startFinalReads(state, at, effects);
   if (isSessionTimer(timer)) return onSessionTimer(state, timer, effects);

@@ -122,6 +122,7 @@ export const causesByError = {
   "connection-reset": "failed",
   "connection-refused": "failed",
   "connection-timeout": "failed",
+  "connection-pool-timeout": "failed",
   "no-answer": "failed",
   "internal-error": "failed",
   "no-leader": "failed",

@@ -57,6 +57,8 @@ export interface SdkPresets {
   readonly usual: string;
   /** Each SDK's overrides of the default settings. */
   readonly figures: Readonly<Record<string, Partial<AliasedClientSettings>>>;
+  /** The product and versions that each key of `figures` stands for. */
+  readonly versions?: Readonly<Record<string, string>>;
   /** The description of the `client.sdk` setting. */
   readonly meaning: string;
   /** Where the SDKs' values are documented. */

@@ -33,8 +33,8 @@ export function getClientSettingDefinitions(policy: RetryPolicy = plainRetries):
   };
   if (sdks === undefined) return settings;
   const { timeout, ...retrySettings } = settings;
-  const { usual: defaultSdk, figures: settingsBySdk, ...metadata } = sdks;
-  const sdk = choice({ default: defaultSdk, words: Object.keys(settingsBySdk), ...metadata });
+  const { usual: defaultSdk, figures: settingsBySdk, meaning, source } = sdks;
+  const sdk = choice({ default: defaultSdk, words: Object.keys(settingsBySdk), meaning, source });
   return { timeout, sdk, ...retrySettings, ...modeSettings };
 }
 
@@ -47,6 +47,9 @@ export interface SdkOptions {
   readonly presets?: SdkPresets["figures"] | undefined;
   readonly modelVersion?: ModelVersion | undefined;
 }
+
+/** An SDK without this timeout must not inherit that of the SDK that it replaces. */
+const unlimitedWait = { connectionAcquisitionTimeout: seconds(0) };
 
 /**
  * Applies changes to the settings. Choosing an SDK resets all except `retries` (and `timeout`,
@@ -78,7 +81,7 @@ export function applyClientChanges(
   const preset = mergeClientChanges(presets?.[sdk]);
   const { retries } = settings;
   const timeout = (usesSdkTimeout ? preset.timeout : undefined) ?? settings.timeout;
-  const retrySettings = { ...defaults(clientSettings), ...preset };
+  const retrySettings = { ...defaults(clientSettings), ...unlimitedWait, ...preset };
   if (predates(modelVersion, "0.7.0")) retrySettings.connectionTimeout = seconds(0);
   return { ...settings, ...retrySettings, timeout, retries, ...changes };
 }

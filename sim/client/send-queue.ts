@@ -29,6 +29,38 @@ export function sendOrQueue(
   if (state.route) attempt.entry = getEntry(state);
   state.queued ??= [];
   state.queued.push(attempt);
+  watchQueue(state, at, effects);
+}
+
+/** A final read belongs to the checker, so it waits for a connection without a limit. */
+const canExpire = ({ logicalRequest }: QueuedAttempt): boolean => logicalRequest.phase === "load";
+
+const getQueueDeadline = (state: ClientState, { queuedAt }: QueuedAttempt): number =>
+  Math.max(queuedAt, state.rateLimitedUntil ?? queuedAt) +
+  state.setup.settings.connectionAcquisitionTimeout!;
+
+function watchQueue(state: ClientState, at: LocalTime, effects: ClientEffects): void {
+  if (!state.setup.settings.connectionAcquisitionTimeout || state.watchesQueue) return;
+  const oldest = state.queued?.find(canExpire);
+  if (oldest === undefined) return;
+  state.watchesQueue = true;
+  const wait = Math.max(0, getQueueDeadline(state, oldest) - at) as Duration;
+  effects.setTimer("connection-wait", wait, wait);
+}
+
+/** Removes and returns the oldest attempt if it has waited too long for a connection. */
+export function takeExpiredAttempt(
+  state: ClientState,
+  at: LocalTime,
+  effects: ClientEffects,
+): QueuedAttempt | undefined {
+  const { queued = [] } = state;
+  const index = queued.findIndex(canExpire);
+  const isExpired = index >= 0 && getQueueDeadline(state, queued[index]!) <= at;
+  const [expired] = isExpired ? queued.splice(index, 1) : [];
+  state.watchesQueue = false;
+  watchQueue(state, at, effects);
+  return expired;
 }
 
 /** Each request in flight uses its own connection. A `maxConnections` setting of 0 means unlimited. */
@@ -39,6 +71,7 @@ const hasFreeConnection = ({ pending, setup: { settings } }: ClientState): boole
 function tryTakeToken(state: ClientState, at: LocalTime, effects: ClientEffects): boolean {
   const wait = takeToken(state.sendingRate, at);
   if (wait === undefined) return true;
+  state.rateLimitedUntil = after(at, wait);
   effects.setTimer("sending-rate", wait, wait);
   return false;
 }

@@ -16,7 +16,7 @@ export const clientSettings = {
   maxConnections: count({
     default: 0,
     meaning:
-      "Maximum concurrent requests per client, each using one connection. Additional requests queue in the client. 0 means unlimited.",
+      "Maximum concurrent requests per client, each using one connection. Additional requests queue in the client, except batches. 0 means unlimited.",
     source:
       "set by client.sdk: JavaScript (maxSockets) and Java (maxConnections) allow 50, and botocore opens more as needed",
   }),
@@ -88,6 +88,13 @@ export const modeSettings = {
     source:
       "set by client.sdk: Java has 2 s, botocore has 60 s and JavaScript has none (modeled as the 131 s of tcp_syn_retries in Linux's ip-sysctl documentation)",
   }),
+  connectionAcquisitionTimeout: duration({
+    default: ms(0),
+    meaning:
+      "How long an attempt waits for one of client.maxConnections to become free. It then fails without having been sent, and is retried. 0 means no limit.",
+    source:
+      "set by client.sdk: Java has 10 s, after which its synchronous client (Apache 5) retries. Its asynchronous client (Netty) does not.",
+  }),
   adaptiveRetryMode: onOff({
     default: false,
     meaning:
@@ -140,6 +147,8 @@ export type ClientSettings = Values<typeof clientSettings> & {
   readonly adaptiveRetryMode?: boolean;
   /** Absent if the system offers no choice of SDK. */
   readonly connectionTimeout?: Duration;
+  /** Absent if the system offers no choice of SDK. */
+  readonly connectionAcquisitionTimeout?: Duration;
   /** The SDK whose retry settings are used. Absent if the system offers no choice of SDK. */
   readonly sdk?: string;
 };

@@ -6,6 +6,7 @@
 import { existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { fuzzPrefix } from "../../../scenarios/engine/fuzz/prefix.ts";
+import { getReleaseAdapter } from "../../../scenarios/releases/adapters.ts";
 import { filePath, isCodeFile, isDataFile, isFile } from "../../catalog/user-scenario/path.ts";
 import {
   chooseWorkload,
@@ -92,7 +93,7 @@ export function locateScenario(
 
 export function loadStoredWorkload(
   io: Io,
-  { workload, inputs, load, table }: RunFile,
+  { workload, inputs, load, table, version }: RunFile,
   { file, flags, followsPaths }: RunSources,
 ): WorkloadInput | undefined {
   if (workload === undefined) {
@@ -104,7 +105,11 @@ export function loadStoredWorkload(
     chooseWorkload(io, path, scale, load, table?.described, secretPositions);
   if (flags.workload !== undefined) return read(flags.workload);
   if (inputs?.log) return toWorkloadInput(restoreLog(inputs.log), workload);
-  if (from.startsWith("preset:")) return read(from);
+  if (from.startsWith("preset:")) {
+    const preset = read(from);
+    const { adaptPreset } = getReleaseAdapter({ version });
+    return adaptPreset ? { ...preset, workload: adaptPreset(preset.workload) } : preset;
+  }
   if (!followsPaths)
     throw new SourceError(`this run does not contain ${from}: name your copy with --workload FILE`);
   const beside = resolve(dirname(file), from);

@@ -81,6 +81,7 @@ export function listCaseNotes(
         add(`${subject} lag is ${describeAssumedSettings(settings)}`, noteRanks.assumption);
     }
     for (const text of describeAssumedTimeout(facts)) add(text, noteRanks.assumption);
+    for (const versions of facts.sdkVersions ?? []) add(versions, noteRanks.assumption);
     const unsent = facts.requests && describeUnsent(facts.requests);
     if (unsent && explainsCase) add(unsent, noteRanks.failures);
     const outage = findEarlyStop(each) ? undefined : describeOutages(facts);

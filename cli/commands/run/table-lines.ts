@@ -17,9 +17,8 @@ export function listTableLines({ scenario, parameters, flags }: RunRequest): rea
     !table ||
     (table.isImplicit === true && !table.regions && !table.notes?.length && !lacksSpares(topology));
   if (!flags.verbose && resolved.cases.every(isDefault)) return listMissingFeatures(resolved);
-  return listScenarioTableLines(resolved, () =>
-    listEffectiveSettings(resolved, parameters.changes),
-  );
+  const listCases = () => listEffectiveSettings(resolved, parameters.changes);
+  return listScenarioTableLines(resolved, listCases, parameters.workload === undefined);
 }
 
 const lacksSpares = (topology: Case["topology"]) =>
@@ -29,6 +28,7 @@ const lacksSpares = (topology: Case["topology"]) =>
 export function listScenarioTableLines(
   resolved: Scenario,
   listCases: () => readonly CaseSettings[],
+  hasOwnWorkload = true,
 ): readonly Field[] {
   const index = resolved.cases.findIndex(({ table }) => table !== undefined);
   const { table, topology } = resolved.cases[index] ?? {};
@@ -39,6 +39,7 @@ export function listScenarioTableLines(
   return [
     ...labelFirst(table.isImplicit ? "dynamodb" : "table", [
       ...lines,
+      ...((hasOwnWorkload && table.workloadNotes) || []),
       ...(table.updates
         ? [`A capacity change takes effect ${updateDelay} after its request (capacityUpdateDelay).`]
         : []),

@@ -184,7 +184,7 @@ test("--sdk selects the clients' retry policy", async (t) => {
   t.is(code, 254);
   t.regex(
     err,
-    /"jave" for setting client\.sdk: expected one of javascript, java, botocore-1\.43; the nearest is java\n$/,
+    /"jave" for setting client\.sdk: expected one of javascript, java, java-2\.57, botocore-1\.43; the nearest is java\n$/,
   );
 });
 

@@ -113,5 +113,11 @@ export const drawClient = (draw: Draw, file: FileData): FileData =>
     { timeout: "5s" },
     { attempts: 1 },
     { attempts: 3 },
-    ...(hasSystem(file, "dynamodb") ? [{ sdk: "java" }] : []),
+    ...(hasSystem(file, "dynamodb")
+      ? [
+          { sdk: "java" },
+          { sdk: "java-2.57" },
+          { sdk: "java", maxConnections: 2, connectionAcquisitionTimeout: "300ms" },
+        ]
+      : []),
   ]);

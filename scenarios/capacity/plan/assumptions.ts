@@ -5,6 +5,7 @@ import { defaultItemCount } from "../../../sim/client/request-log/initial-table-
 import type { KeyChoice } from "../../../sim/client/workload/keys.ts";
 import { isGeneratedSortKey } from "../../../sim/client/workload/sort-keys.ts";
 import { bytesText, countText, shareText } from "../../../sim/parts/text/number-text.ts";
+import { sdks } from "../../../sim/systems/dynamodb/driver.ts";
 import { defaultBatchSize } from "../../../sim/systems/dynamodb/streams/consumer/lanes.ts";
 import { averageItemBytes, type DescribedTable } from "../../engine/described-table.ts";
 import { listKeyAttributes } from "../../engine/index-keys.ts";
@@ -130,9 +131,9 @@ function describeKeys(keys: KeyChoice): string {
   if (keys.kind === "latest") return "a new key for each insert, and otherwise to recent keys";
   if (keys.kind === "sharded") return `${describeKeys(keys.keys)}, each with ${keys.into} shards`;
   if (keys.kind === "uniform") return `${countText(keys.keys)} equally likely partition keys`;
-  return keys.kind === "zipf"
-    ? `${countText(keys.keys)} partition keys with a Zipf distribution (exponent ${keys.exponent})`
-    : `${keys.kind} keys`;
+  if (keys.kind !== "zipf" && keys.kind !== "scrambled-zipf") return `${keys.kind} keys`;
+  const distribution = keys.kind === "zipf" ? "a Zipf" : "YCSB's scrambled Zipf";
+  return `${countText(keys.keys)} partition keys with ${distribution} distribution (exponent ${keys.exponent})`;
 }
 
 function listTableDefaults(
@@ -272,6 +273,11 @@ function listClientDefaults({ input, context }: PlanState): readonly Candidate[]
   const { client, changes, clients, overrides, log, hasDefaults } = input;
   const isThrottled = context.limits.length > 0;
   return [
+    [
+      isThrottled && changes["client.sdk"] !== undefined,
+      "--sdk",
+      `Clients use ${sdks.versions![client.sdk!]}, with up to ${client.attempts} attempts.`,
+    ],
     [
       isThrottled &&
         changes["client.sdk"] === undefined &&

@@ -75,7 +75,7 @@ export function drawCase(seed: number): DrawnCase {
       : chance(30) && { reads: "strong" }),
   };
   const changes: Record<string, string> = {
-    ...(chance(30) && { "client.sdk": pick("java", "botocore-1.43") }),
+    ...(chance(30) && { "client.sdk": pick("java-2.57", "botocore-1.43") }),
   };
 
   // A rough estimate of the demand, around which the limits are drawn.

@@ -11,7 +11,7 @@ import {
 } from "../../../api/index.ts";
 
 /** Sends twice the capacity of a 5 WCU table, for longer than its burst capacity lasts. */
-const overload = (sdk: "javascript" | "java") =>
+const overload = (sdk: "javascript" | "java-2.57") =>
   simulate(
     scenario({
       name: "overload",
@@ -59,8 +59,8 @@ test("the latency of throttled requests includes their retries, and rejections a
   t.regex(sentence, /^\d+ of \d+ requests served, \d+ throttled \(TableWriteProvisionedThroughput/);
 });
 
-test("retries continue after the workload ends, so the Java SDK completes requests that the JavaScript SDK abandons", (t) => {
-  const [java, javascript] = [overload("java"), overload("javascript")].map(
+test("retries continue after the workload ends, so the Java SDK 2.57 completes requests that the JavaScript SDK abandons", (t) => {
+  const [java, javascript] = [overload("java-2.57"), overload("javascript")].map(
     ({ measures }) => measures.requestsServed!.value,
   );
   t.true(java! > javascript!);

@@ -5,6 +5,7 @@ import {
   type KeyChoice,
   latest,
   prefixed,
+  scrambledZipf,
   sequential,
   uniformKeys,
   zipf,
@@ -130,6 +131,7 @@ export function readKeys(value: Scalar): KeyChoice | undefined {
   const exponent = within(parseNonNegative(parameter), 0, 20);
   const share = parseShare(parameter);
   if (kind === "zipf" && exponent !== undefined) return zipf({ keys, exponent });
+  if (kind === "scrambled-zipf" && exponent !== undefined) return scrambledZipf({ keys, exponent });
   if (kind === "latest" && exponent !== undefined) return latest({ keys, exponent });
   if (kind !== "hot" || share === undefined) return undefined;
   return hotSpot({ share, of: [hotKey], others: uniformKeys({ keys }) });

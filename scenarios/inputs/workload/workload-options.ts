@@ -58,13 +58,22 @@ export const workloadOptions = {
   },
   keys: {
     value: "keys",
-    examples: [3, 20, 200, "zipf:0.99:50", "hot:0.9:30", "sequential:40", "latest:0.99:30"],
+    examples: [
+      3,
+      20,
+      200,
+      "zipf:0.99:50",
+      "scrambled-zipf:0.99:60",
+      "hot:0.9:30",
+      "sequential:40",
+      "latest:0.99:30",
+    ],
     parse: readKeys,
     expected:
       "a key count such as 100k and at most 1G, or a distribution such as zipf:0.99:1e6, hot:0.9:1000 or sequential:1000, with an exponent of at most 20",
     summary: "the key count and distribution: 100k, zipf:0.99:1e6, hot:0.9:1000 (90 % to one key)",
     details:
-      "A plain count is uniform, with the keys `key-0`, `key-1` and so on. With `zipf:0.99`, the nth most popular key has a frequency proportional to n^-0.99. The key of `hot` is `hot-key`, unless the file sets `hotKey`. `sequential:1000` takes the keys in order, and `latest:0.99:1000` favors the newest. With `latest`, every put has a new key. The maximum count is 1G.",
+      "A plain count is uniform, with the keys `key-0`, `key-1` and so on. With `zipf:0.99`, the nth most popular key has a frequency proportional to n^-0.99. `scrambled-zipf:0.99:1e6` is YCSB's `zipfian`, whose hottest key gets about 4% of the requests at any key count above 1,000. The key of `hot` is `hot-key`, unless the file sets `hotKey`. `sequential:1000` takes the keys in order, and `latest:0.99:1000` favors the newest. With `latest`, every put has a new key. The maximum count is 1G.",
     default: "`zipf:0.99:10k`",
     suitsMetrics: true,
   },

@@ -12,6 +12,11 @@ export type NumberedKeys =
   | { readonly kind: "uniform"; readonly keys: number }
   /** The probability of the n-th key is proportional to n^-exponent. Exponent 0 is uniform. */
   | { readonly kind: "zipf"; readonly keys: number; readonly exponent: number }
+  /**
+   * YCSB's ScrambledZipfianGenerator: a Zipf distribution over ten billion ranks, which are folded
+   * onto the keys. The most popular keys therefore get about the same share at any key count.
+   */
+  | { readonly kind: "scrambled-zipf"; readonly keys: number; readonly exponent: number }
   /** Requests go to `width` consecutive keys, which advance by one in the middle of each `period`. */
   | {
       readonly kind: "sliding";
@@ -97,6 +102,15 @@ export function zipf(options: Options<"zipf">): NumberedKeys {
     exponent: validateExponent(exponent),
   };
 }
+
+/** ITEM_COUNT of YCSB's ScrambledZipfianGenerator. */
+export const scrambledRanks = 1e10;
+
+export const scrambledZipf = ({ keys, exponent }: Options<"scrambled-zipf">): NumberedKeys => ({
+  kind: "scrambled-zipf",
+  keys: validateKeyCount(keys),
+  exponent: validateExponent(exponent),
+});
 
 export function sequential(options: Options<"sequential">): NumberedKeys {
   validateOptions("sequential", options, { ...spreadKeys, keys: true });
@@ -193,6 +207,9 @@ export function chooseKey(
       return Math.floor((u32() / 0x1_0000_0000) * choice.keys);
     case "zipf":
       return getZipf(choice.exponent).rank(choice.keys, u32) - 1;
+    case "scrambled-zipf":
+      // YCSB hashes the rank first. Partition keys are hashed anyway, so key 0 can stay the hottest.
+      return (getZipf(choice.exponent).rank(scrambledRanks, u32) - 1) % choice.keys;
     case "sliding":
       return (Math.round(at / choice.period) + drawBelow(choice.width, u32)) % choice.keys;
     case "sequential":

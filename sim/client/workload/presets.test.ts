@@ -51,12 +51,38 @@ test("a write of cluster8 consumes 10 WCU", (t) => {
   t.is(writeUnits(0, put?.bytes ?? 0), 10);
 });
 
-test("YCSB D inserts new keys, and YCSB F updates counters conditionally", (t) => {
+test("YCSB D inserts new keys, and YCSB F reads and then writes without a condition", (t) => {
   const inserted = calls(preset("ycsb-d").workload(), 200).filter(({ kind }) => kind === "put");
   t.is(inserted[0]?.key, "key-1000");
-  const changed = calls(preset("ycsb-f").workload(), 50).find(({ kind }) => kind === "update");
-  t.like(changed, { condition: "unchanged", add: 1 });
+  const changed = calls(preset("ycsb-f").workload(), 50).find(({ kind }) => kind === "put");
+  t.like(changed, { condition: undefined, adds: 1 });
 });
+
+// Measured with CoreWorkload of site.ycsb:core 0.17.0, from two million draws.
+for (const [names, keys, hottest, topTen] of [
+  [["ycsb-a", "ycsb-b", "ycsb-c", "ycsb-f"], 1_000, 0.0383, 0.1257],
+  [["ycsb-a", "ycsb-b", "ycsb-c", "ycsb-f"], 1_000_000, 0.0378, 0.1182],
+  [["ycsb-d"], 1_000, 0.1295, 0.3982],
+  [["ycsb-d"], 1_000_000, 0.065, 0.2022],
+] as const) {
+  test(`with ${keys} keys, the hottest keys of ${names.join(", ")} get YCSB's shares`, (t) => {
+    for (const name of names) {
+      const { mix, ...workload } = preset(name).workload({ keys });
+      // An insert would change which key is the newest.
+      const drawn = calls(
+        { ...workload, mix: name === "ycsb-d" ? { ...mix, put: 0 } : mix },
+        20_000,
+      );
+      const counts = new Map<string, number>();
+      for (const { key } of drawn) counts.set(key, (counts.get(key) ?? 0) + 1);
+      const shares = [...counts.values()].map((count) => count / 20_000).sort((a, b) => b - a);
+      const sum = shares.slice(0, 10).reduce((total, share) => total + share);
+      t.true(Math.abs(shares[0]! / hottest - 1) < 0.15, `${name}: ${shares[0]}`);
+      t.true(Math.abs(sum / topTen - 1) < 0.15, `${name}: ${sum}`);
+      t.true(shares.length <= keys);
+    }
+  });
+}
 
 test("an unknown name is rejected with the closest match", (t) => {
   t.throws(() => preset("ycbs-a"), {

@@ -3,7 +3,7 @@
 import { validateOptions } from "../../parts/settings/options.ts";
 import { suggestNearest } from "../../parts/text/nearest.ts";
 import { poisson } from "./arrivals.ts";
-import { type KeyChoice, latest, zipf } from "./keys.ts";
+import { type KeyChoice, latest, scrambledZipf, zipf } from "./keys.ts";
 import type { Mix } from "./mix.ts";
 import { type TwitterCluster, twitterClusters } from "./twitter-clusters.ts";
 import { type DrawnWorkload, openLoop, type Reads } from "./workload.ts";
@@ -32,7 +32,7 @@ const ycsbSource = "Cooper et al., Benchmarking Cloud Serving Systems with YCSB,
 
 /**
  * YCSB's updates write whole items, so they are modeled as puts. Its items have ten fields of 100
- * bytes. YCSB is closed-loop, so the request rate is Quorate's choice.
+ * bytes, and its read-modify-write has no condition. YCSB is closed-loop, so the request rate is Quorate's choice.
  */
 function createYcsbPreset(
   name: string,
@@ -74,9 +74,9 @@ const createTwitterPreset = (cluster: TwitterCluster): Preset => ({
 
 /** YCSB workload E is omitted: it scans keys in order, and hashed partition keys have none. */
 export const presets: readonly Preset[] = [
-  createYcsbPreset("ycsb-a", "half reads, half updates", { get: 0.5, put: 0.5 }, zipf),
-  createYcsbPreset("ycsb-b", "mostly reads, few updates", { get: 0.95, put: 0.05 }, zipf),
-  createYcsbPreset("ycsb-c", "reads only", { get: 1 }, zipf),
+  createYcsbPreset("ycsb-a", "half reads, half updates", { get: 0.5, put: 0.5 }, scrambledZipf),
+  createYcsbPreset("ycsb-b", "mostly reads, few updates", { get: 0.95, put: 0.05 }, scrambledZipf),
+  createYcsbPreset("ycsb-c", "reads only", { get: 1 }, scrambledZipf),
   createYcsbPreset(
     "ycsb-d",
     "reads of the newest items, few inserts",
@@ -86,8 +86,8 @@ export const presets: readonly Preset[] = [
   createYcsbPreset(
     "ycsb-f",
     "half reads, half read-modify-write",
-    { get: 0.5, conditionalUpdate: 0.5 },
-    zipf,
+    { get: 0.5, increment: 0.5 },
+    scrambledZipf,
   ),
   ...twitterClusters.map(createTwitterPreset),
 ];

@@ -22,6 +22,8 @@ export type RejectReason =
   | "connection-refused"
   /** No connection could be opened in time, so the request was not sent. */
   | "connection-timeout"
+  /** All of the client's connections stayed busy, so the request was not sent. */
+  | "connection-pool-timeout"
   | "unsupported"
   | "throttled"
   /** A write transaction was canceled, and any retry with the same token will be too. */

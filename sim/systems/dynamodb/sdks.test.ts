@@ -4,7 +4,7 @@ import { applyClientChanges, getClientSettingDefinitions } from "../../client/sd
 import { type ClientSettings, clientSettings } from "../../client/settings.ts";
 import { ms } from "../../kernel/time.ts";
 import { defaults } from "../../parts/settings/setting.ts";
-import { dynamodbDriver } from "./driver.ts";
+import { dynamodbDriver, sdks } from "./driver.ts";
 
 const { retries } = dynamodbDriver;
 const usual = defaults(getClientSettingDefinitions(retries)) as ClientSettings;
@@ -39,8 +39,22 @@ test("JavaScript (the default): 4 attempts, base delays of 25 ms and 1 s, full j
   t.is(tokens(settings, "throttling"), 5);
 });
 
-test("Java: 9 attempts, and a 500 ms base delay with half jitter and no token cost after throttling", (t) => {
-  const settings = of("java");
+test("Java retries as JavaScript does, but has its own timeouts", (t) => {
+  t.deepEqual(of("java"), {
+    ...of("javascript"),
+    sdk: "java",
+    connectionTimeout: 2_000_000,
+    connectionAcquisitionTimeout: 10_000_000,
+  });
+  t.deepEqual(applyClientChanges(of("java"), { sdk: "javascript" }, retries), of("javascript"));
+});
+
+test("every preset names the versions that it stands for", (t) => {
+  t.deepEqual(Object.keys(sdks.versions!), Object.keys(sdks.figures));
+});
+
+test("Java up to 2.57: 9 attempts, and a 500 ms base delay with half jitter and no token cost after throttling", (t) => {
+  const settings = of("java-2.57");
   t.is(settings.attempts, 9);
   t.deepEqual(waits(settings, "transient").first, [0, 25]);
   const { first, mean } = waits(settings, "throttling");
@@ -63,19 +77,19 @@ test("botocore up to 1.43: 10 attempts, 50 ms doubling without jitter for every 
 
 test("explicit settings override the SDK's defaults, and settings unrelated to retries are kept", (t) => {
   const patient = applyClientChanges(usual, { timeout: ms(3_000), attempts: 7 });
-  t.like(applyClientChanges(patient, { sdk: "java" }, retries), {
+  t.like(applyClientChanges(patient, { sdk: "java-2.57" }, retries), {
     timeout: 3_000_000,
     attempts: 9,
   });
   t.is(applyClientChanges(patient, { sdk: "java", attempts: 2 }, retries).attempts, 2);
-  t.is(applyClientChanges(of("java"), { attempts: 3 }).throttlingBaseDelay, ms(500));
+  t.is(applyClientChanges(of("java-2.57"), { attempts: 3 }).throttlingBaseDelay, ms(500));
 });
 
 test("an unknown SDK is rejected with the closest match", (t) => {
   t.throws(() => of("jaava"), {
     instanceOf: RangeError,
     message:
-      'invalid value "jaava" for setting client.sdk: expected one of javascript, java, botocore-1.43; the nearest is java',
+      'invalid value "jaava" for setting client.sdk: expected one of javascript, java, java-2.57, botocore-1.43; the nearest is java',
   });
 });
 

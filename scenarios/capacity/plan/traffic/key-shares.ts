@@ -1,6 +1,6 @@
 /** The probabilities of a key distribution, which the event simulation draws from one at a time. */
 
-import { type KeyChoice, keyName } from "../../../../sim/client/workload/keys.ts";
+import { type KeyChoice, keyName, scrambledRanks } from "../../../../sim/client/workload/keys.ts";
 import { exp, ln } from "../../../../sim/kernel/random/exact-math.ts";
 import { sumBy } from "../timeline.ts";
 
@@ -52,10 +52,8 @@ export function computeKeyShares(choice: KeyChoice, isCounter = false): KeyShare
     case "handed-out":
       throw new RangeError(`a plan does not support ${choice.kind} keys: use "quorate run"`);
     default: {
-      const { shares, classes } = computeZipf(
-        choice.keys,
-        "exponent" in choice ? choice.exponent : 0,
-      );
+      const compute = choice.kind === "scrambled-zipf" ? computeScrambledZipf : computeZipf;
+      const { shares, classes } = compute(choice.keys, "exponent" in choice ? choice.exponent : 0);
       const isGenerated = choice.kind === "latest";
       const popular = (isGenerated ? [] : shares).map((share, rank) => ({
         name: isCounter ? `counter-${rank}` : keyName(rank),
@@ -96,6 +94,17 @@ export const computeCollisionChance = (classes: readonly KeyClass[]): number =>
 
 /** The last rank of a class is at most this multiple of its first. */
 const classWidth = 1.25;
+
+/** Each key has the share of its own rank. The ranks beyond the last key spread almost evenly. */
+function computeScrambledZipf(keys: number, exponent: number) {
+  const { shares, classes } = computeZipf(keys, exponent);
+  const ownShare = computeZipf(scrambledRanks, exponent).classes[0]!.share / classes[0]!.share;
+  const fold = (share: number): number => share * ownShare + (1 - ownShare) / keys;
+  return {
+    shares: shares.map(fold),
+    classes: classes.map(({ count, share }) => ({ count, share: fold(share) })),
+  };
+}
 
 function computeZipf(keys: number, exponent: number) {
   const length = Math.min(keys, maxPopularKeys);

@@ -28,9 +28,9 @@ import { describeClientSettings } from "../prepare/client-settings.ts";
 import { listNetworkWarnings } from "../prepare/network-spec.ts";
 import type { CaseObservers } from "../simulate/case-observers.ts";
 import type { GuaranteeWatch } from "../simulate/guarantee-watch.ts";
-import { findAssumedTimeout } from "./assumed-timeout.ts";
 import { measureAvailability } from "./availability-metrics.ts";
 import { type CaseVerdict, runFinalChecks } from "./case-verdict.ts";
+import { findAssumedTimeout, listSdkVersions } from "./client-defaults.ts";
 import { listFaultEffects, listFaultWarnings } from "./fault-effects.ts";
 import { createOutageScopes, listNetworkSides } from "./outage-scopes.ts";
 import { listOverdueFindings } from "./overdue-findings.ts";
@@ -221,6 +221,7 @@ export function buildCaseResult(
     ...summarizeZones(history, staleness.reads.stale),
     ...observers.topology.facts(),
     ...(!stopped && findAssumedTimeout(history, assembled.clientGroups)),
+    ...listSdkVersions(assembled.clientGroups),
   };
   const warnings = [
     ...(system.warnings ?? []),

@@ -36,6 +36,8 @@ export interface ClientGroup {
   readonly settings: ClientSettings;
   /** The system has SDK presets, but no setting chose an SDK or a timeout for these clients. */
   readonly hasAssumedTimeout?: boolean;
+  /** The versions that the chosen SDK preset stands for. */
+  readonly sdkVersions?: string | undefined;
   readonly from: Duration;
   readonly until: Duration;
   readonly clients: readonly ClientLocation[];
@@ -86,6 +88,7 @@ export function buildClientGroups({
             workload,
             settings,
             hasAssumedTimeout: isTimeoutAssumed(retries, sdk),
+            sdkVersions: findSdkVersions(sdk?.isChosen ? settings.sdk : undefined, retries, sdk),
             clients: own,
           },
         ]),
@@ -97,6 +100,10 @@ export function buildClientGroups({
 
 const isTimeoutAssumed = (retries?: RetryPolicy, sdk?: SdkOptions): boolean =>
   retries?.sdks !== undefined && sdk?.usesSdkTimeout === true && !sdk.isChosen;
+
+/** The presets of a stored run stood for other versions. */
+const findSdkVersions = (name?: string, retries?: RetryPolicy, sdk?: SdkOptions) =>
+  name === undefined || sdk?.presets ? undefined : retries?.sdks?.versions?.[name];
 
 function rejectDuplicateTenants(tenants: readonly Tenant[]): void {
   const names = new Set<string>();
@@ -125,6 +132,11 @@ function buildTenantGroup(
     workload: rates === undefined ? workload : withRateSteps(name, workload, rates),
     settings: applyClientChanges(settings, own, retries, sdk),
     hasAssumedTimeout: isTimeoutAssumed(retries, sdk) && (own?.sdk ?? own?.timeout) === undefined,
+    sdkVersions: findSdkVersions(
+      own?.sdk ?? (sdk?.isChosen ? settings.sdk : undefined),
+      retries,
+      sdk,
+    ),
     from,
     until: Math.min(until, loadEnds) as Duration,
     clients: locateClients(name, zones, (zone) => tenant.zones[zone.name] ?? 0),

@@ -1,9 +1,15 @@
-/** Finds out whether a run's results depend on a client timeout that the user did not choose. */
+/** Finds the client defaults on which a run's results depend: an assumed timeout, or an SDK's. */
 
 import { listWorkloadOperations } from "../../../../properties/metrics/workload-operations.ts";
 import type { CaseFacts } from "../../../../properties/results/case-facts.ts";
 import type { History } from "../../../../sim/client/history.ts";
 import type { ClientGroup } from "../prepare/client-placement.ts";
+
+export function listSdkVersions(groups: readonly ClientGroup[]): Pick<CaseFacts, "sdkVersions"> {
+  const active = groups.filter(({ clients }) => clients.length > 0);
+  const sdkVersions = [...new Set(active.flatMap((group) => group.sdkVersions ?? []))];
+  return sdkVersions.length > 0 ? { sdkVersions } : {};
+}
 
 export function findAssumedTimeout(
   { operations }: History,

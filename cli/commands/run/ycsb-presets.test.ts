@@ -1,0 +1,26 @@
+import { writeFileSync } from "node:fs";
+import test, { type ExecutionContext } from "ava";
+import { createTestCli } from "../../commands.test-helper.ts";
+
+const table = "wcu: 40000, rcu: 40000, partitions: 200";
+
+async function run(t: ExecutionContext, ...flags: readonly string[]): Promise<string> {
+  const { type, directory } = createTestCli(t);
+  writeFileSync(`${directory}/f.yaml`, `systems: [dynamodb]\ntable: { ${table} }\nduration: 300ms`);
+  const { out, err } = await type("run", "f.yaml", "--seed", "1", "--no-report", ...flags);
+  return (out + err).replaceAll(/\s+/g, " ");
+}
+
+test("the hottest key of YCSB's workload A fits a partition at 30,000 requests per second", async (t) => {
+  const preset = await run(t, "--workload", "preset:ycsb-a", "--scale", "30");
+  t.regex(preset, /capacity answer: Yes\./);
+  t.notRegex(preset, /throttled|cannot sustain|Assumed in the workload/);
+  const zipf = await run(t, "--rate", "30000/s", "--writes", "50%", "--keys", "zipf:0.99:1000");
+  t.regex(zipf, /capacity answer: No\./);
+});
+
+test("a plan's worst moment keeps the preset's distribution", async (t) => {
+  const flags = ["--workload", "preset:ycsb-b", "--wcu", "10", "--rcu", "10", "--no-report"];
+  const { out } = await createTestCli(t).type("plan", ...flags);
+  t.regex(out, /--keys scrambled-zipf:0\.99:1000\b/);
+});

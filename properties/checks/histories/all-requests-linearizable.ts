@@ -7,7 +7,8 @@ import {
   onRewrittenHistory,
 } from "../../history-analysis/history-rewrite.ts";
 import { findCounterBounds, groupByCounter } from "../../history-analysis/repeated-increments.ts";
-import { linearizable } from "./linearizable.ts";
+import { hiddenSum } from "../linearizability/models/key-value.ts";
+import { linearizable, requireStrongObservation, searchLinearization } from "./linearizable.ts";
 
 /**
  * Unlike `linearizable`, it includes the requests at weaker levels, and all Regions share an item.
@@ -25,10 +26,7 @@ export const allRequestsLinearizable = (hidesCounterValues = false): HistoryChec
     (operations) => mergeRegionalReplicas(operations).map(asStrong),
   );
 
-/**
- * The checker accepts an increment without a value only if its outcome is unknown. Reads that miss
- * an acknowledged increment are therefore found separately.
- */
+/** A read below the number of acknowledged increments is found first, because that needs no search. */
 function checkWithoutCounterValues(operations: readonly Operation[]): Finding {
   for (const [key, counter] of groupByCounter(operations)) {
     const read = counter.find(
@@ -39,11 +37,15 @@ function checkWithoutCounterValues(operations: readonly Operation[]): Finding {
     const reason = `the history of ${key} is not linearizable: read r${read.request} missed an acknowledged increment`;
     return { verdict: "broken", checked: counter.length, reason, operations: [read.request] };
   }
-  const hideValue = (each: Operation): Operation =>
-    each.kind === "update" && each.outcome === "ok"
-      ? { ...each, outcome: "info", result: undefined }
-      : each;
-  return linearizable.check({ operations: operations.map(hideValue) });
+  const changeIncrements = (changes: Partial<Operation>) =>
+    operations.map((each) =>
+      each.kind === "update" && each.outcome === "ok" ? { ...each, ...changes } : each,
+    );
+  return requireStrongObservation(
+    searchLinearization(changeIncrements({ result: hiddenSum })),
+    // An increment without its sum observes nothing.
+    changeIncrements({ outcome: "info", result: undefined }),
+  );
 }
 
 export const isAnsweredRead = ({ kind, outcome }: Operation): boolean =>

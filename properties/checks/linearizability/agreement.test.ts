@@ -3,7 +3,7 @@ import { createStreams } from "../../../sim/kernel/random/random.ts";
 import { isLinearizable } from "./brute-force.ts";
 import { checkLinearizable } from "./check.ts";
 import { illegal } from "./model.ts";
-import { keyValue } from "./models/key-value.ts";
+import { hiddenSum, keyValue } from "./models/key-value.ts";
 import { randomPart } from "./random-part.test-helper.ts";
 import { replay } from "./replay.ts";
 
@@ -25,6 +25,22 @@ test(`the fast checker agrees with brute force on ${rounds} random histories`, (
   t.log(JSON.stringify(count));
   for (const [what, times] of Object.entries(count))
     t.true(times > rounds / 5, `${what}: ${times}`);
+});
+
+test("the fast checker agrees with brute force if increments return no sum", (t) => {
+  const random = createStreams(20_220_713)("hidden sums");
+  const count = { holds: 0, broken: 0 };
+  for (let round = 0; round < 2_000; round += 1) {
+    const drawn = randomPart(random);
+    const calls = drawn.calls.map((call) =>
+      call.kind === "update" && call.outcome === "ok" ? { ...call, result: hiddenSum } : call,
+    );
+    const part = { ...drawn, calls };
+    const expected = isLinearizable(part, keyValue) ? "holds" : "broken";
+    if (checkLinearizable([part], keyValue).verdict !== expected) t.fail(`round ${round}`);
+    count[expected] += 1;
+  }
+  t.true(count.holds > 300 && count.broken > 300, JSON.stringify(count));
 });
 
 test("found orders pass replay, and swapping their first two calls passes only if that is legal", (t) => {

@@ -6,6 +6,12 @@ import { type Footprint, illegal, type Model } from "../model.ts";
 /** An item's value, or undefined if it does not exist. */
 type Item = Value | undefined;
 
+/** The result of an increment that was acknowledged without the new sum. */
+export const hiddenSum = Number.NaN;
+
+const returnsSum = ({ outcome, result }: Operation): boolean =>
+  outcome === "ok" && !Object.is(result, hiddenSum);
+
 /**
  * A model of one key of a table, with put, get, update (add) and delete. Each write may have a
  * condition.
@@ -45,7 +51,7 @@ function applyWrite(item: Item, operation: Operation): Item | typeof illegal {
   if (operation.kind === "delete") return undefined;
   if (typeof item === "string") return illegal;
   const sum = (item ?? 0) + (operation.argument as number);
-  return operation.outcome === "ok" && operation.result !== sum ? illegal : sum;
+  return returnsSum(operation) && operation.result !== sum ? illegal : sum;
 }
 
 function computeFootprint(operation: Operation): Footprint<Item> {
@@ -98,13 +104,9 @@ function listPriorStates({ outcome, result, argument }: Operation): readonly Ite
   return before === 0 ? [0, undefined] : [before];
 }
 
-function listResultStates({
-  kind,
-  outcome,
-  result,
-  argument,
-}: Operation): readonly Item[] | undefined {
+function listResultStates(write: Operation): readonly Item[] | undefined {
+  const { kind, result, argument } = write;
   if (kind === "put") return [argument];
   if (kind === "delete") return [undefined];
-  return outcome === "ok" ? [result] : undefined;
+  return returnsSum(write) ? [result] : undefined;
 }

@@ -139,7 +139,10 @@ export function readWorkloadFile(
 }
 
 function choosePreset(from: string, scale: number, flags: WorkloadFlagValues): WorkloadInput {
-  rejectWorkloadFlags(flags, `${from} defines its own keys and item sizes`);
+  rejectWorkloadFlags(
+    flags,
+    `${from} defines its own keys and item sizes. To choose them, replace it with flags, such as --keys scrambled-zipf:0.99:1e6 for YCSB`,
+  );
   const name = from.slice(presetPrefix.length);
   if (scale > maxScale) {
     throw new UsageError(

@@ -129,6 +129,7 @@ export function runColumn(
   const lateBy = Math.max(...result.properties.map((each) => each.lateBy ?? 0));
   const notes = [
     ...column.notes,
+    ...(result.facts?.sdkVersions ?? []).map((versions) => `its clients use ${versions}`),
     ...readWarnings,
     ...(capacity && !capacity.isYes ? [`capacity answer: ${capacity.sentence.slice(0, -1)}`] : []),
     ...faultEffects.flatMap((each) => (each.reason ? describeUnusedFault(each) : [])),

@@ -1,6 +1,7 @@
 import { type Command, Option } from "commander";
 import { readScenarioIndex } from "../../catalog/scenario-index.ts";
 import { reportOption } from "../../options/report-flag.ts";
+import { type SdkFlag, sdkOption, sdkSetting } from "../../options/sdk-flag.ts";
 import { seedHelp } from "../../options/seed.ts";
 import { collect } from "../../options/settings.ts";
 import { withLoadFlags } from "../../options/workload/load-flags.ts";
@@ -21,7 +22,9 @@ export const compareCommand: CommandFactory = (io, done) =>
     .argument("[scenario]", "a scenario name or file; omit it to list the comparable scenarios")
     .usage("[options] [scenario]")
     .addHelpText("after", examples)
-    .action(async (name: string | undefined, flags: CompareFlags) => {
+    .action(async (name: string | undefined, given: CompareFlags & SdkFlag) => {
+      const set = [...sdkSetting(given), ...(given.set ?? [])];
+      const flags = { ...given, set };
       const scenarioName = name ?? (flags.pacelc ? "latency-or-consistency" : undefined);
       done(
         scenarioName === undefined
@@ -47,6 +50,7 @@ const withCompareOptions = (command: Command): Command =>
       "change a setting of every database that has it, or of one, such as cassandra.hintedHandoff=off; may be repeated",
       collect,
     )
+    .addOption(sdkOption())
     .option("--seed <n>", seedHelp)
     .addOption(
       new Option(

@@ -19,8 +19,10 @@ test("the hottest key of YCSB's workload A fits a partition at 30,000 requests p
   t.regex(zipf, /capacity answer: No\./);
 });
 
-test("a plan's worst moment keeps the preset's distribution", async (t) => {
-  const flags = ["--workload", "preset:ycsb-b", "--wcu", "10", "--rcu", "10", "--no-report"];
+test("a plan's worst moment keeps the preset's distribution and requests", async (t) => {
+  const flags = ["--workload", "preset:ycsb-f", "--wcu", "10", "--rcu", "10", "--no-report"];
   const { out } = await createTestCli(t).type("plan", ...flags);
   t.regex(out, /--keys scrambled-zipf:0\.99:1000\b/);
+  // Half of the 1,000 operations per second read and then write.
+  t.regex(out, /--writes 0\.3333 .*--rate 1500\/s/);
 });

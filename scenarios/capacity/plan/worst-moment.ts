@@ -42,8 +42,10 @@ export function describeWorstMoment(state: PlanState, flags: WorkloadFlagValues)
   const { read, write } = moment.requests;
   const counts = countRequests(input.workload);
   const isRecorded = input.metrics !== undefined || input.log !== undefined;
-  // `--rate` counts the items of a batch, but a read-then-put only once.
-  const perArrival = isRecorded ? 1 : (input.workload.batch ?? 1) / (counts.read + counts.write);
+  // `--rate` counts the items of a batch, but a read-then-put only once. A preset becomes plain
+  // gets and puts.
+  const requestsPerCall = input.isPreset ? 1 : counts.read + counts.write;
+  const perArrival = isRecorded ? 1 : (input.workload.batch ?? 1) / requestsPerCall;
   const rate = Math.max(1 / maxSeconds, (read + write) * perArrival || 1);
   // A slow workload runs for longer, so that it has some requests.
   const preferredSeconds = Math.min(maxSeconds, Math.max(10, Math.round(10 / rate)));

@@ -45,7 +45,7 @@ export function checkQuotas(tables: readonly TableSpec[], quotas: Quotas): void 
     const scope =
       exceeded === "table-quota"
         ? `table ${table.name}`
-        : `all tables of account ${getAccount(table)}`;
+        : `all tables of ${table.tenant === undefined ? "the account" : `account ${table.tenant}`}`;
     const requested = `${rates.read} RCU and ${rates.write} WCU for table ${table.name}`;
     throw new RangeError(
       `provisioned capacity exceeds the quota: expected at most ${quotas[setting]} RCU and ${quotas[setting]} WCU for ${scope}, got ${requested}. AWS can raise the quota on request (--set ${setting}=)`,

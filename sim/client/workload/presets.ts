@@ -32,7 +32,8 @@ const ycsbSource = "Cooper et al., Benchmarking Cloud Serving Systems with YCSB,
 
 /**
  * YCSB's updates write whole items, so they are modeled as puts. Its items have ten fields of 100
- * bytes, and its read-modify-write has no condition. YCSB is closed-loop, so the request rate is Quorate's choice.
+ * bytes, and its read-modify-write has no condition. YCSB is closed-loop, so the request rate is
+ * Quorate's choice.
  */
 function createYcsbPreset(
   name: string,

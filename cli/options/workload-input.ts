@@ -121,6 +121,11 @@ export function readWorkloadFile(
 ): WorkloadInput | MetricsInput {
   const { scale = 1, flags = {}, table = {}, secretPositions } = options;
   if (from.startsWith(presetPrefix)) return choosePreset(from, scale, flags);
+  if (flags.length !== undefined) {
+    throw new UsageError(
+      `--duration can be combined with --workload only for a preset; ${from} has its own length`,
+    );
+  }
   const hash = createHash("sha256");
   const path = resolve(io.directory, from);
   if (secretPositions)
@@ -138,7 +143,11 @@ export function readWorkloadFile(
   return "times" in content ? toWorkloadInput(content, source) : { source, metrics: content };
 }
 
-function choosePreset(from: string, scale: number, flags: WorkloadFlagValues): WorkloadInput {
+function choosePreset(
+  from: string,
+  scale: number,
+  { length: _, ...flags }: WorkloadFlagValues,
+): WorkloadInput {
   rejectWorkloadFlags(
     flags,
     `${from} defines its own keys and item sizes. To choose them, replace it with flags, such as --keys scrambled-zipf:0.99:1e6 for YCSB`,

@@ -15,10 +15,7 @@ export const createPlanCommand = (io: Io, outputOptions: readonly Option[] = [])
   )
     .optionsGroup("Options:")
     .option("--workload <file>", "CloudWatch metrics, a request log, or preset:<name>")
-    .option(
-      "--scale <x>",
-      "multiply the file's request rate by x; default a scenario file's seed, else 1",
-    )
+    .option("--scale <x>", "multiply the file's request rate by x; default 1")
     .addOption(maxThrottledOption())
     .addOption(maxCostOption())
     .option("--prices <file>", "a file with a Region's prices; default us-east-1")

@@ -26,3 +26,14 @@ test("a plan's worst moment keeps the preset's distribution and requests", async
   // Half of the 1,000 operations per second read and then write.
   t.regex(out, /--writes 0\.3333 .*--rate 1500\/s/);
 });
+
+test("--duration sets the length of a preset, but not of a request log", async (t) => {
+  const { type } = createTestCli(t);
+  const flags = ["--workload", "preset:ycsb-c", "--scale", "0.1", "--no-report"];
+  t.regex((await type("plan", ...flags, "--duration", "1h")).out, /360,000 requests in 1\sh/);
+  const { out } = await type("run", "all-well", ...flags, "--duration", "500ms", "--seed", "1");
+  t.regex(out, /requests +[3-6]\d of [3-6]\d served/);
+  const { code, err } = await type("plan", "--workload", "log.csv", "--duration", "1h");
+  t.is(code, 254);
+  t.regex(err, /--duration can be combined with --workload only for a preset/);
+});

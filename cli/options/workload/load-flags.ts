@@ -23,7 +23,8 @@ export function withLoadFlags(command: Command): Command {
   command.addOption(parameterOption());
   for (const [name, { value, summary, suitsMetrics }] of Object.entries(allOptions)) {
     const flag = value === undefined ? toFlagName(name) : `${toFlagName(name)} <${value}>`;
-    const conflicting = suitsMetrics ? ["claims"] : ["claims", "workload"];
+    // A preset has no length of its own, so `readWorkloadFile` decides about that flag.
+    const conflicting = suitsMetrics || name === "length" ? ["claims"] : ["claims", "workload"];
     if (/^(?:onDemand|max)/.test(name)) conflicting.push("wcu", "rcu");
     const option = new Option(flag, summary).conflicts(conflicting);
     // Commander accepts `short` as a second name, and the help shows only `flag`.

@@ -80,7 +80,7 @@ test("retries that meet their own write are explained, and count in the latency"
   const { requests, measures, headline } = await run(
     "systems: [dynamodb]",
     "table: { partitionKey: id }",
-    "client: { sdk: java, timeout: 200ms }",
+    "client: { sdk: java-2.57, timeout: 200ms }",
     "workload: { rate: 50/s, requests: put-if-absent }",
     "faults:",
     "  - { at: 10s, for: 1s, slow-link: 150ms,",

@@ -102,7 +102,8 @@ test("limits on 200 known outages rarely pass T/2, fail 2T or are unknown", asyn
       workload,
       expect: { metrics: { longestOutage: limits } },
     });
-    t.true(truth.length > 3_000, text);
+    // Patroni restarts a killed standby in its next loop, which can be soon.
+    t.true(truth.length > 1_000, text);
     const { properties } = (await runFile(text, { seed })).result.cases[0]!;
     const checks = properties.filter(({ metric }) => metric === "longestOutage");
     t.is(checks.length, 2);

@@ -16,7 +16,6 @@ import {
   type Measurement,
   readMeasurements,
 } from "../../../scripts/real-servers/measurements.ts";
-import { knownMisses } from "./known-misses.test-helper.ts";
 
 type Row = Measurement & Pick<FileCase, "file" | "caseIndex">;
 type Comparison = Awaited<ReturnType<typeof compareRow>>;
@@ -24,6 +23,17 @@ type Comparison = Awaited<ReturnType<typeof compareRow>>;
 const rows = readMeasurements(availabilityPath) as readonly Row[];
 const path = "docs/generated/availability.md";
 const headings = { cassandra: "Cassandra", mongodb: "MongoDB", relational: "Patroni" };
+const unexplained = "Unexplained.";
+
+/**
+ * The cases that are outside the tolerance, with the reasons that the page lists below its tables.
+ * To accept a new miss, write its reason there, on one line. A listed case that agrees fails too.
+ */
+const knownMisses: Readonly<Record<string, string>> = Object.fromEntries(
+  [...readFileSync(path, "utf8").matchAll(/^- \*\*(.+?)\.\*\* (.+)$/gm)]
+    .map(([, label, reason]) => [label!, reason!] as const)
+    .filter(([, reason]) => reason !== unexplained),
+);
 
 async function compareRow({ name, file, caseIndex, trials }: Row) {
   // This lets the test runner handle its messages between the simulations.
@@ -54,7 +64,7 @@ function formatSection(heading: string, comparisons: readonly Comparison[]): str
       ({ label, cells, miss }) => `| ${[label, ...cells, miss || "nothing"].join(" | ")} |`,
     ),
     "",
-    ...misses.map(({ label }) => `- **${label}.** ${knownMisses[label] ?? "Unexplained."}`),
+    ...misses.map(({ label }) => `- **${label}.** ${knownMisses[label] ?? unexplained}`),
   ];
   return `${lines.join("\n").trimEnd()}\n`;
 }

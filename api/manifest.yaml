@@ -3354,7 +3354,8 @@ sim/systems/mongodb/requests:
 sim/systems/mongodb/rollback:
   sim/systems/mongodb/rollback.ts: onCannotTail, onRollbackPersisted as onUndone
 sim/systems/mongodb/searching:
-  sim/systems/mongodb/queries.ts: isSupportedQuery as canFind, type DocumentMatch as Found, findMatchingDocuments as matching, buildPage as pageOf
+  api/compat/mongodb.ts: findMatchingDocuments as matching
+  sim/systems/mongodb/queries.ts: isSupportedQuery as canFind, type DocumentMatch as Found, buildPage as pageOf
 sim/systems/mongodb/servers:
   api/compat/mongodb.ts: sendHellos as askHow, dropSilentServers as forgetSilent
   sim/systems/mongodb/driver/driver-settings.ts: monitorInterval as lookEvery

@@ -9,6 +9,7 @@ import {
 import type { MongoEffects, MongoMessage } from "../../sim/systems/mongodb/messages.ts";
 import { hasEntry } from "../../sim/systems/mongodb/oplog.ts";
 import { getOpTimeLsn, type OpTime } from "../../sim/systems/mongodb/optime.ts";
+import { type DocumentMatch, listMatchingDocuments } from "../../sim/systems/mongodb/queries.ts";
 import type { MemberState } from "../../sim/systems/mongodb/state.ts";
 import { sendBatch } from "../../sim/systems/mongodb/sync-source.ts";
 
@@ -38,3 +39,9 @@ export function recordTailerPosition(
   tailer.next = Math.max(tailer.next, getOpTimeLsn(has) + 1);
   if (tailer.next <= state.log.last) sendBatch(state, from, tailer, effects);
 }
+
+/** Returns all matches, in the order in which the documents were inserted. */
+export const findMatchingDocuments = (
+  ...[documents, ...query]: Parameters<typeof listMatchingDocuments>
+): readonly DocumentMatch[] =>
+  [...documents].flatMap((entry) => [...listMatchingDocuments(new Map([entry]), ...query)]);

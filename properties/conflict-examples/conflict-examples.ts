@@ -5,8 +5,9 @@
  * identified by index, which is negative if there is no such statement.
  */
 
-import { getEnd, precedes, toTime } from "../../sim/client/event-order.ts";
+import { getEnd, getStart, precedes, toTime } from "../../sim/client/event-order.ts";
 import type { History, Operation } from "../../sim/client/history.ts";
+import { EarliestFirst } from "../../sim/parts/collections/earliest-first.ts";
 import type {
   Dependency,
   ExampleTransaction,
@@ -47,18 +48,24 @@ export function listConflictExamples(history: History, log: StatementLog): Trans
   });
   const found = new Map<string, TransactionExample>();
   const finalPatterns = new Set<string>();
-  let earlier: Operation[] = [];
+  const earlier = new Set<Operation>();
+  const byEnd = new EarliestFirst<Operation>();
   let subjects = 0;
   for (const [index, operation] of operations.entries()) {
-    earlier = earlier.filter((each) => !precedes(each, operation));
-    const later = operations
-      .slice(index + 1, index + 2 + maxOverlapping)
-      .filter((each) => !precedes(operation, each));
-    const overlapping = [...earlier, ...later];
-    earlier.push(operation);
+    while (byEnd.time !== undefined && byEnd.time < getStart(operation))
+      earlier.delete(byEnd.take());
+    const running =
+      operation.parts !== undefined && earlier.size <= maxOverlapping ? [...earlier] : undefined;
+    earlier.add(operation);
+    byEnd.put(getEnd(operation), operation);
     if (operation.parts === undefined) continue;
     subjects += 1;
     if (subjects > maxSubjects) break;
+    if (running === undefined) continue;
+    const later = operations
+      .slice(index + 1, index + 2 + maxOverlapping)
+      .filter((each) => !precedes(operation, each));
+    const overlapping = [...running, ...later];
     if (overlapping.length > maxOverlapping) continue;
     const subject = toCandidate(operation);
     const conflict = findConflict(subject, overlapping.map(toCandidate));

@@ -12,6 +12,7 @@ import {
   type PartOperation,
 } from "../../sim/client/history.ts";
 import { predates } from "../../sim/kernel/model-version.ts";
+import { EarliestFirst } from "../../sim/parts/collections/earliest-first.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { itemName, toItemKey } from "../../sim/parts/requests/item-key.ts";
 import type { PageItem } from "../../sim/parts/requests/operation.ts";
@@ -62,24 +63,19 @@ const getValue = ({ kind, argument, result }: Access): ItemValue =>
 /** Finds the items with a write whose position is not above all that clients had already seen. */
 function findSuspectItems(operations: readonly Operation[]): ReadonlySet<string> {
   const suspects = new Set<string>();
-  const items = new Map<string, { seen: number; pending: [position: number, at: number][] }>();
+  const items = new Map<string, { seen: number; pending: EarliestFirst<number> }>();
   for (const operation of operations) {
     for (const access of operation.parts ?? [operation]) {
       const position = access.version || access.position;
       if (!position) continue;
       let item = items.get(access.key);
-      if (item === undefined) items.set(access.key, (item = { seen: 0, pending: [] }));
-      if (item.pending.length > 0) {
-        const start = getStart(operation);
-        let kept = 0;
-        for (const each of item.pending) {
-          if (each[1] >= start) item.pending[kept++] = each;
-          else if (each[0] > item.seen) item.seen = each[0];
-        }
-        item.pending.length = kept;
-      }
+      if (item === undefined)
+        items.set(access.key, (item = { seen: 0, pending: new EarliestFirst() }));
+      const { pending } = item;
+      while (pending.time !== undefined && pending.time < getStart(operation))
+        item.seen = Math.max(item.seen, pending.take());
       if (position > item.seen) {
-        if (operation.outcome === "ok") item.pending.push([position, getEnd(operation)]);
+        if (operation.outcome === "ok") pending.put(getEnd(operation), position);
       } else if (access.kind !== "get" && isWrite(access)) suspects.add(access.key);
     }
   }

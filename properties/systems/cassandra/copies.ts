@@ -4,6 +4,7 @@ import { appendTo } from "../../../sim/parts/collections/group-by.ts";
 import { getReplicationFactor } from "../../../sim/systems/cassandra/replication-factors.ts";
 import type { Row } from "../../../sim/systems/cassandra/rows.ts";
 import type { NodeSetup, NodeState } from "../../../sim/systems/cassandra/state.ts";
+import { KeyCount } from "../../recorders/key-count.ts";
 
 /**
  * Maps each key to one description per replica, with "nothing" for a replica that lacks the row.
@@ -25,30 +26,28 @@ export function describeCassandraCopies(
   return copies;
 }
 
-/**
- * Counts the keys on which too few replicas agree. Replicas that applied the same write share one
- * row object, so rows are first compared by identity. Only the keys that fail that test are
- * compared as text.
- */
-export function countDivergent(views: readonly { readonly state: Readonly<NodeState> }[]): number {
+/** Counts the keys on which too few replicas agree. Pass the same `count` for all samples of a run. */
+export function countDivergent(
+  views: readonly { readonly state: Readonly<NodeState> }[],
+  count = new KeyCount(),
+): number {
   const expected = countExpectedReplicas(views);
-  // For each key, the first row seen and the number of replicas that share that object.
-  const firstRows = new Map<string, { readonly row: Row; replicaCount: number }>();
-  for (const { state } of views) {
-    state.rows.forEach((row, key) => {
-      const first = firstRows.get(key);
-      if (first === undefined) firstRows.set(key, { row, replicaCount: 1 });
-      else if (first.row === row) first.replicaCount += 1;
-    });
-  }
-  const suspectKeys = new Set<string>();
-  for (const [key, { replicaCount }] of firstRows)
-    if (replicaCount < expected) suspectKeys.add(key);
-  if (suspectKeys.size === 0) return 0;
-  return [...describeCassandraCopies(views, suspectKeys).values()].filter(
-    (rows) => !doReplicasAgree(rows, expected),
-  ).length;
+  const stores = views.map(({ state }) => state.rows);
+  return count.update(stores, (key) => {
+    const rows = stores.map((store) => store.get(key)).filter((row) => row !== undefined);
+    if (rows.length < expected) return rows.length > 0;
+    return (
+      !rows.every((row) => sharesCells(row, rows[0]!)) &&
+      !doReplicasAgree(rows.map(describeRow), expected)
+    );
+  });
 }
+
+/** Replicas that applied the same writes share their cell objects, which is faster to test than text. */
+const sharesCells = (one: Row, other: Row): boolean =>
+  one.tombstone === other.tombstone &&
+  one.cells.length === other.cells.length &&
+  one.cells.every((cell, index) => cell === other.cells[index]);
 
 /** The number of replicas per key, across all data centers. */
 export function countExpectedReplicas(

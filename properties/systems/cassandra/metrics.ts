@@ -8,6 +8,7 @@ import { hasRingChanges } from "../../../sim/systems/cassandra/ring-status.ts";
 import { type NodeState, predatesMeasurements } from "../../../sim/systems/cassandra/state.ts";
 import type { World } from "../../contracts/property.ts";
 import type { Recorder } from "../../contracts/system-checks.ts";
+import { KeyCount } from "../../recorders/key-count.ts";
 import type { Measure, Measures } from "../../results/measure.ts";
 import { withReleasedNames } from "../../results/metric-aliases.ts";
 import { countDivergent } from "./copies.ts";
@@ -20,6 +21,8 @@ import { countDivergent } from "./copies.ts";
  * - `nodesPerQuery`: the mean number of nodes contacted per index query.
  */
 export function recordCassandra(): Recorder {
+  const divergentKeys = new KeyCount();
+  const measureMissingShare = trackMissingShare();
   let divergent = 0;
   let nextSampleTime = seconds(1);
   let mostlyMissing: number | undefined;
@@ -38,11 +41,11 @@ export function recordCassandra(): Recorder {
         }
         if (world.now < nextSampleTime) return;
         nextSampleTime = seconds(Math.floor(toSeconds(world.now)) + 1);
-        divergent = Math.max(divergent, countDivergent(world.instancesOf(node)));
+        divergent = Math.max(divergent, countDivergent(world.instancesOf(node), divergentKeys));
         const placement = summarizePlacement(world);
         if (placement === undefined || placement === lastPlacement) return;
         lastPlacement = placement;
-        mostlyMissing = Math.max(mostlyMissing ?? 0, computeMissingShare(world));
+        mostlyMissing = Math.max(mostlyMissing ?? 0, measureMissingShare(world));
       },
     },
     measures({ history, marks }) {
@@ -88,19 +91,23 @@ function summarizePlacement(world: World): string | undefined {
   return [nodeState.ring, ...views.map(({ state }) => state.rows.size)].join(" ");
 }
 
-/** The share of keys that a majority of their replicas lack. */
-function computeMissingShare(world: World): number {
-  const views = world.instancesOf(node);
-  const nodeState = views[0]!.state;
-  const rowsByNode = new Map(views.map(({ address, state }) => [address, state.rows]));
-  const keys = new Set<string>();
-  for (const { state } of views) for (const key of state.rows.keys()) keys.add(key);
-  let missing = 0;
-  for (const key of keys) {
-    const replicas = getReplicas(nodeState, key);
-    let empty = 0;
-    for (const each of replicas) if (!rowsByNode.get(each)?.has(key)) empty += 1;
-    if (2 * empty > replicas.length) missing += 1;
-  }
-  return keys.size === 0 ? 0 : missing / keys.size;
+/** Returns a function that measures the share of keys that a majority of their replicas lack. */
+function trackMissingShare(): (world: World) => number {
+  const storedKeys = new KeyCount();
+  const missingKeysByRing = new Map<NodeState["ring"], KeyCount>();
+  return (world) => {
+    const views = world.instancesOf(node);
+    const nodeState = views[0]!.state;
+    const rowsByNode = new Map(views.map(({ address, state }) => [address, state.rows]));
+    const stores = [...rowsByNode.values()];
+    const isStored = (key: string): boolean => stores.some((rows) => rows.has(key));
+    const missingKeys = missingKeysByRing.get(nodeState.ring) ?? new KeyCount();
+    missingKeysByRing.set(nodeState.ring, missingKeys);
+    const missing = missingKeys.update(stores, (key) => {
+      const replicas = getReplicas(nodeState, key);
+      const empty = replicas.filter((each) => !rowsByNode.get(each)?.has(key));
+      return 2 * empty.length > replicas.length && isStored(key);
+    });
+    return missing === 0 ? 0 : missing / storedKeys.update(stores, isStored);
+  };
 }

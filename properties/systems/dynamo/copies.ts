@@ -12,12 +12,15 @@ export function describeDynamoCopies(
   for (const { state } of views) {
     for (const [key, { versions }] of state.keys) {
       const list = copies.get(key) ?? [];
-      list.push(versions.map(formatVersionId).join(" and "));
+      list.push(describeVersions(versions));
       copies.set(key, list);
     }
   }
   return copies;
 }
+
+export const describeVersions = (versions: Versions): string =>
+  versions.map(formatVersionId).join(" and ");
 
 /** A machine's versions of a key, including those that it holds as hints. */
 export function listHeld({ keys, hints }: Readonly<NodeState>, key: string): Versions {

@@ -5,9 +5,10 @@ import { seconds, toSeconds } from "../../../sim/kernel/time.ts";
 import { node } from "../../../sim/systems/dynamo/node.ts";
 import type { World } from "../../contracts/property.ts";
 import type { Recorder } from "../../contracts/system-checks.ts";
+import { KeyCount } from "../../recorders/key-count.ts";
 import type { Measure, Measures } from "../../results/measure.ts";
 import { withReleasedNames } from "../../results/metric-aliases.ts";
-import { describeDynamoCopies } from "./copies.ts";
+import { describeVersions } from "./copies.ts";
 import { findCartAdditions } from "./histories/set-additions-survive.ts";
 
 /**
@@ -20,6 +21,7 @@ import { findCartAdditions } from "./histories/set-additions-survive.ts";
  * - `lostSetAdditions`: the share of those that are missing after all faults have healed.
  */
 export function recordDynamo(): Recorder {
+  const divergentKeys = new KeyCount();
   let divergent = 0;
   let nextSampleTime = seconds(1);
   return {
@@ -27,7 +29,7 @@ export function recordDynamo(): Recorder {
       onStep(_step, world) {
         if (world.now < nextSampleTime) return;
         nextSampleTime = seconds(Math.floor(toSeconds(world.now)) + 1);
-        divergent = Math.max(divergent, countDivergentKeys(world));
+        divergent = Math.max(divergent, countDivergentKeys(world, divergentKeys));
       },
     },
     listAffected: (history) =>
@@ -51,10 +53,13 @@ export function recordDynamo(): Recorder {
   };
 }
 
-const countDivergentKeys = (world: World): number =>
-  [...describeDynamoCopies(world.instancesOf(node)).values()].filter(
-    (texts) => new Set(texts).size > 1,
-  ).length;
+function countDivergentKeys(world: World, count: KeyCount): number {
+  const stores = world.instancesOf(node).map(({ state }) => state.keys);
+  return count.update(stores, (key) => {
+    const copies = stores.map((keys) => keys.get(key)).filter((copy) => copy !== undefined);
+    return new Set(copies.map(({ versions }) => describeVersions(versions))).size > 1;
+  });
+}
 
 const countSiblingReads = ({ operations }: History): number =>
   operations.filter(({ phase, siblings }) => phase === "load" && siblings !== undefined).length;

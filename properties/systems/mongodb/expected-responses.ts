@@ -21,11 +21,7 @@ import {
 } from "../../../sim/systems/mongodb/sharding/cluster-map.ts";
 import type { MemberState } from "../../../sim/systems/mongodb/state.ts";
 import { isConditionMet } from "../../history-analysis/rules/condition.ts";
-import {
-  comparePage,
-  findIndexKey,
-  type VisibleItem,
-} from "../../history-analysis/rules/expected-page.ts";
+import { comparePage, findIndexKey } from "../../history-analysis/rules/expected-page.ts";
 import {
   applyWrite,
   compareChanges,
@@ -33,6 +29,7 @@ import {
   findViolation,
   type ItemContent,
 } from "../../history-analysis/rules/expected-write.ts";
+import { getViewName, PageView } from "../../history-analysis/rules/page-view.ts";
 import { resolveConcern } from "./acknowledged.ts";
 import { formatOpTime } from "./entry-times.ts";
 import type { OplogTree } from "./oplog-tree.ts";
@@ -230,27 +227,23 @@ function checkRead(request: Get | PageRequest, exchange: Exchange): string | und
   const map =
     concern === "available" ? undefined : tree.read(mapDocumentName, isMajority ? applied : at);
   const chunks = map && (JSON.parse(String(map.change.value)) as ClusterMap).chunks;
-  return comparePage(response.page!, request, listVisibleItems(exchange, at, chunks), {
+  const { indexes, config, cluster } = state.setup;
+  // Each member and read concern has its own view, because their positions can be far apart.
+  const view = tree.getView(
+    `${state.self} ${concern} ${getViewName(request)}`,
+    at,
+    () =>
+      new PageView(request, findIndexKey(request, indexes), ({ key, sort }) => itemKey(key, sort)),
+  );
+  return comparePage(response.page!, request, view, {
     maxItems: firstBatchSize,
-    indexKey: findIndexKey(request, state.setup.indexes),
-    tokenFor: ({ key, sort }) => itemKey(key, sort),
+    isOwned({ key, sort }) {
+      const token = chunks && itemKey(key, sort, config.keySalt);
+      const owner = chunks?.findLast(({ from }) => from <= token!)?.shard;
+      return owner === undefined || owner === cluster?.shard;
+    },
   });
 }
 
 /** MongoDB's default number of documents in the first batch of a cursor. */
 const firstBatchSize = 101;
-
-/** Lists the documents as of `at`, except for those in chunks that another shard owns. */
-function listVisibleItems({ state, tree }: Exchange, at: number, chunks?: ClusterMap["chunks"]) {
-  const visible: VisibleItem[] = [];
-  for (const key of tree.keys()) {
-    const change = tree.read(key, at)?.change;
-    if (change?.value === undefined || change.isInternal) continue;
-    const item = change.of ?? { key };
-    const token = chunks && itemKey(item.key, item.sort, state.setup.config.keySalt);
-    const owner = chunks?.findLast(({ from }) => from <= token!)?.shard;
-    if (owner !== undefined && owner !== state.setup.cluster?.shard) continue;
-    visible.push({ item, value: change.value, attributes: change.attributes });
-  }
-  return visible;
-}

@@ -5,11 +5,13 @@
  * Consecutive entries of a term have consecutive optimes.
  */
 
+import { countLeading } from "../../../sim/parts/collections/binary-search.ts";
 import { recordAt } from "../../../sim/parts/replication/replicated-log.ts";
 import type { Change } from "../../../sim/systems/mongodb/documents.ts";
 import type { Entry } from "../../../sim/systems/mongodb/entry.ts";
 import type { MemberState } from "../../../sim/systems/mongodb/state.ts";
 import type { RoleView, World } from "../../contracts/property.ts";
+import type { PageView } from "../../history-analysis/rules/page-view.ts";
 import { getOpTimePosition, getOpTimeTerm, getReplicaSetName, toOpTime } from "./entry-times.ts";
 
 interface Branch {
@@ -29,7 +31,9 @@ interface DocumentVersion {
 
 export class OplogTree {
   private readonly branches = new Map<number, Branch>();
+  /** Each document's versions on all branches, sorted by optime. */
   private readonly versions = new Map<string, DocumentVersion[]>();
+  private readonly views = new Map<string, { readonly view: PageView; readonly at: number }>();
   private readonly lastSeen = new Map<string, { readonly last: number; readonly starts: number }>();
   /** For each restart, the end of the member's oplog before and after the crash. */
   private readonly lostTails: {
@@ -86,7 +90,8 @@ export class OplogTree {
       for (const change of entry.changes) {
         const versions = this.versions.get(change.key) ?? [];
         this.versions.set(change.key, versions);
-        versions.push({ at: toOpTime(entry), change, now });
+        const at = toOpTime(entry);
+        versions.splice(countUpTo(versions, at), 0, { at, change, now });
       }
     }
   }
@@ -106,10 +111,7 @@ export class OplogTree {
   /** Whether an oplog that ends at `last` contains the entry `opTime`. */
   contains(last: number, opTime: number): boolean {
     let end = last;
-    while (getOpTimeTerm(end) > getOpTimeTerm(opTime)) {
-      const parent = this.branches.get(getOpTimeTerm(end))?.parent ?? 0;
-      end = parent < end ? parent : 0;
-    }
+    while (getOpTimeTerm(end) > getOpTimeTerm(opTime)) end = this.getBranchPoint(end);
     return opTime <= end;
   }
 
@@ -117,11 +119,37 @@ export class OplogTree {
   read(key: string, last: number): DocumentVersion | undefined {
     const versions = this.versions.get(key);
     if (versions === undefined) return undefined;
-    for (let index = versions.length - 1; index >= 0; index -= 1) {
-      const version = versions[index]!;
-      if (version.at <= last && this.contains(last, version.at)) return version;
+    for (let end = last; end > 0; end = this.getBranchPoint(end)) {
+      const version = versions[countUpTo(versions, end) - 1];
+      if (version === undefined || getOpTimeTerm(version.at) === getOpTimeTerm(end)) return version;
     }
     return undefined;
+  }
+
+  /** Lists the documents that can differ between the oplogs that end at these entries. */
+  listChangedKeys(one: number, other: number): Iterable<string> {
+    const keys: string[] = [];
+    for (let [left, right] = [one, other]; left !== right; ) {
+      const later = Math.max(left, right);
+      const entry = this.entryAt(later);
+      // The initial documents have no entry.
+      if (entry === undefined) return this.keys();
+      for (const { key } of entry.changes) keys.push(key);
+      [left, right] = [Math.min(left, right), this.previous(later)];
+    }
+    return keys;
+  }
+
+  /** Returns the named view of the clients' documents after moving it to an entry. */
+  getView(name: string, at: number, createView: () => PageView): PageView {
+    const last = this.views.get(name);
+    const view = last?.view ?? createView();
+    for (const key of last === undefined ? this.keys() : this.listChangedKeys(last.at, at)) {
+      const change = this.read(key, at)?.change;
+      view.set(key, change?.isInternal ? undefined : change);
+    }
+    this.views.set(name, { view, at });
+    return view;
   }
 
   listWrites(key: string, last: number): readonly DocumentVersion[] {
@@ -131,6 +159,17 @@ export class OplogTree {
   keys(): Iterable<string> {
     return this.versions.keys();
   }
+
+  /** The last entry before this entry's term, or 0. */
+  private getBranchPoint(opTime: number): number {
+    const parent = this.branches.get(getOpTimeTerm(opTime))?.parent ?? 0;
+    return parent < opTime ? parent : 0;
+  }
+}
+
+function countUpTo(versions: readonly DocumentVersion[], opTime: number): number {
+  const isCurrent = (versions.at(-1)?.at ?? 0) <= opTime;
+  return isCurrent ? versions.length : countLeading(versions, ({ at }) => at <= opTime);
 }
 
 type TreeUpdater = (member: RoleView<MemberState, unknown>) => OplogTree;

@@ -11,8 +11,9 @@ import type {
 import type { WalRecord } from "../../../sim/systems/relational/log.ts";
 import type { SqlRequest } from "../../../sim/systems/relational/messages.ts";
 import type { Job, ServerState } from "../../../sim/systems/relational/state.ts";
-import { comparePage, type VisibleItem } from "../../history-analysis/rules/expected-page.ts";
+import { comparePage } from "../../history-analysis/rules/expected-page.ts";
 import { compareChanges, type ItemContent } from "../../history-analysis/rules/expected-write.ts";
+import { getViewName, PageView } from "../../history-analysis/rules/page-view.ts";
 import type { ReferenceRows } from "./reference-rows.ts";
 
 /**
@@ -26,25 +27,17 @@ export function checkPage(
   snapshot: number,
   { setup }: Readonly<ServerState>,
 ): string | undefined {
-  const visible: VisibleItem[] = [];
-  for (const key of rows.keys()) {
-    const { change } = rows.read(key, snapshot);
-    if (change?.value === undefined) continue;
-    visible.push({
-      item: change.of ?? { key },
-      value: change.value,
-      attributes: change.attributes,
-    });
-  }
   const index =
     request.kind === "query"
       ? setup.indexes.find(({ name, table }) => name === request.index && table === request.table)
       : undefined;
-  return comparePage(page!, request, visible, {
-    maxItems: 100,
-    indexKey: index?.key,
-    tokenFor: index === undefined ? ({ key, sort }) => itemKey(key, sort) : itemName,
-  });
+  const view = rows.getView(
+    getViewName(request),
+    snapshot,
+    () =>
+      new PageView(request, index?.key, index ? itemName : ({ key, sort }) => itemKey(key, sort)),
+  );
+  return comparePage(page!, request, view, { maxItems: 100 });
 }
 
 /** A scheduled job may change only rows that match its condition when it commits. */

@@ -1,6 +1,8 @@
 /** The rows that one server must show, computed from its log records without the server's own storage code. */
 
+import { countLeading } from "../../../sim/parts/collections/binary-search.ts";
 import type { Change } from "../../../sim/systems/relational/rows.ts";
+import type { PageView } from "../../history-analysis/rules/page-view.ts";
 
 /** A committed serializable transaction in the dependency graph (Adya 1999). */
 export interface GraphNode {
@@ -21,6 +23,11 @@ export class ReferenceRows {
   /** How many commits are visible. A snapshot is a value of this counter. */
   sequence = 0;
   private readonly versions = new Map<string, RowVersion[]>();
+  private readonly commits: (readonly Change[])[] = [];
+  private readonly views = new Map<
+    string,
+    { readonly view: PageView; readonly snapshot: number }
+  >();
 
   constructor(initialRows: readonly Change[] = []) {
     for (const change of initialRows)
@@ -28,7 +35,7 @@ export class ReferenceRows {
   }
 
   commit(changes: readonly Change[], writer?: GraphNode): void {
-    this.sequence += 1;
+    this.sequence = this.commits.push(changes);
     for (const change of changes) {
       if (!this.isNoOp(change))
         this.versionsFor(change.key).push({ change, sequence: this.sequence, writer });
@@ -36,7 +43,8 @@ export class ReferenceRows {
   }
 
   read(key: string, snapshot = this.sequence): RowVersion {
-    return this.versionsFor(key).findLast(({ sequence }) => sequence <= snapshot)!;
+    const versions = this.versionsFor(key);
+    return versions[countLeading(versions, ({ sequence }) => sequence <= snapshot) - 1]!;
   }
 
   /** The versions of a row that a snapshot does not see, oldest first. */
@@ -45,8 +53,17 @@ export class ReferenceRows {
     return versions.slice(versions.findLastIndex(({ sequence }) => sequence <= snapshot) + 1);
   }
 
-  keys(): Iterable<string> {
-    return this.versions.keys();
+  /** Returns the named view after moving it to a snapshot. */
+  getView(name: string, snapshot: number, createView: () => PageView): PageView {
+    const last = this.views.get(name);
+    const view = last?.view ?? createView();
+    const between =
+      last &&
+      this.commits.slice(Math.min(last.snapshot, snapshot), Math.max(last.snapshot, snapshot));
+    for (const key of between?.flat().map(({ key }) => key) ?? this.versions.keys())
+      view.set(key, this.read(key, snapshot).change);
+    this.views.set(name, { view, snapshot });
+    return view;
   }
 
   /** Adds a transaction's dependencies just before it commits. Returns the cycle that it closes, if any. */

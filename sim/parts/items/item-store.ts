@@ -3,11 +3,13 @@
  * part of a role's state.
  */
 
+import { deleteEntry, setEntry } from "../collections/key-changes.ts";
+import { getIndex } from "../collections/sorted-index.ts";
 import { satisfies, type Value } from "../requests/condition.ts";
 import { type ItemKey, itemName, toItemKey } from "../requests/item-key.ts";
 import type { Get, Page, PageRequest, Write } from "../requests/operation.ts";
-import { computeQueryBounds, itemKey } from "./primary-key.ts";
-import { toSortRange } from "./sort-range.ts";
+import { computeKeyRange, resumeRange, takePage } from "./page-range.ts";
+import { itemKey } from "./primary-key.ts";
 
 export interface ItemStore {
   /** The items by name; see `itemName`. */
@@ -58,8 +60,8 @@ export function applyRequest(store: ItemStore, request: Get | Write): ItemReques
   const version = store.writes + 1;
   store.writes = version;
   const item = computeUpdatedItem(request, before, version);
-  if (item === undefined) store.items.delete(itemName(request));
-  else store.items.set(itemName(request), item);
+  if (item === undefined) deleteEntry(store.items, itemName(request));
+  else setEntry(store.items, itemName(request), item);
   return { kind: "done", before, item, version };
 }
 
@@ -81,39 +83,17 @@ function computeUpdatedItem(
  * hash.
  */
 export function readStorePage({ items }: ItemStore, request: PageRequest, maxItems: number): Page {
-  const { table, startAfter, limit = maxItems } = request;
-  const bounds =
-    request.kind === "query"
-      ? computeQueryBounds(request.key, toSortRange(request.wanted))
-      : undefined;
-  const backwards = request.kind === "query" && request.backwards;
-  const isAfterStartKey = (encodedKey: string): boolean =>
-    startAfter === undefined || (backwards ? encodedKey < startAfter : encodedKey > startAfter);
-  const rows: Row[] = [];
-  for (const [name, item] of items) {
-    const fullKey = item.of ?? { key: name };
-    const encodedKey = itemKey(fullKey.key, fullKey.sort);
-    const isInRange = bounds === undefined || (encodedKey >= bounds.from && encodedKey < bounds.to);
-    if (fullKey.table === table && isInRange && isAfterStartKey(encodedKey))
-      rows.push({ encodedKey, of: fullKey, item });
-  }
-  rows.sort((one, other) => (one.encodedKey < other.encodedKey === backwards ? 1 : -1));
-  const page = rows.slice(0, Math.min(limit, maxItems));
+  const { table } = request;
+  const index = getIndex(items, JSON.stringify([table]), ({ of }, name) =>
+    of?.table === table ? [itemKey(of?.key ?? name, of?.sort)] : [],
+  );
+  const entries = index.scan(resumeRange(request, computeKeyRange(request)));
+  const { taken, resumesAfter } = takePage(entries, request, maxItems);
   return {
-    items: page.map(({ of: { key, sort }, item: { value, bytes } }) => ({
-      key,
-      sort,
-      value,
-      bytes,
-    })),
-    last: page.length < rows.length ? page.at(-1)?.encodedKey : undefined,
+    items: taken.map(({ key: name }) => {
+      const { of, value, bytes } = items.get(name)!;
+      return { key: of?.key ?? name, sort: of?.sort, value, bytes };
+    }),
+    last: resumesAfter?.position,
   };
-}
-
-interface Row {
-  /** The encoded key, which determines the storage order. */
-  readonly encodedKey: string;
-  /** The item's full key. */
-  readonly of: ItemKey;
-  readonly item: StoredItem;
 }

@@ -6,6 +6,7 @@
 
 import type { Address } from "../../kernel/role.ts";
 import { between, type Duration, seconds } from "../../kernel/time.ts";
+import { deleteEntry } from "../../parts/collections/key-changes.ts";
 import type { CassandraEffects, Hinted } from "./messages.ts";
 import { computeRowBytes } from "./rows.ts";
 import {
@@ -102,7 +103,7 @@ function sendHint(
       { kind: "hint", ...fields, createdAt: state.now },
       key.length + computeRowBytes(row),
     );
-  if (hasCassandraBug(state, "hint-forgotten-when-sent")) hints.delete(id);
+  if (hasCassandraBug(state, "hint-forgotten-when-sent")) deleteEntry(hints, id);
   if (hints.size === 0) state.hints.delete(to);
   return isExpired ? undefined : hint;
 }

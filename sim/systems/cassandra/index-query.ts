@@ -185,7 +185,7 @@ function repairStaleReplicas(
 ): void {
   const missingRowsByNode = new Map<Address, KeyedRow[]>();
   for (const [key, rows] of search.found) {
-    if (rows.size === 1) continue;
+    if (new Set(rows.values()).size === 1) continue;
     const row = [...rows.values()].reduce(mergeRows);
     const digest = computeDigest(row);
     for (const [node, replicaRow] of rows)

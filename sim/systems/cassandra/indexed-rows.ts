@@ -2,6 +2,7 @@
 
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
+import { getIndex } from "../../parts/collections/sorted-index.ts";
 import { getCachedRingPosition } from "../../parts/replication/hash-ring.ts";
 import { countIndexTombstones } from "./index-tombstones.ts";
 import type { CassandraEffects, Compare, IndexMatches, Search } from "./messages.ts";
@@ -57,8 +58,12 @@ export function findMatchingRows(
     return { kind: "matching", call, rows: [], isOverwhelmed: true };
   }
   const rows: KeyedRow[] = [];
-  for (const [key, storedRow] of state.rows) {
-    if (String(getColumnValue(storedRow, column, at)) !== value) continue;
+  const index = getIndex(state.rows, `column ${column}`, ({ cells }) =>
+    cells.filter((cell) => cell.column === column).map((cell) => String(cell.value)),
+  );
+  for (const key of index.listAt(value)) {
+    // The cell may have expired.
+    if (getColumnValue(state.rows.get(key)!, column, at) === undefined) continue;
     if (table !== undefined && !key.startsWith(`${table}/`)) continue;
     if (!rangeSet.has(findRangeEnd({ setup: state.setup, ring }, getCachedRingPosition(key))))
       continue;

@@ -1,6 +1,7 @@
 /** A node's storage, on disk and in memory: its own rows, and hints for other nodes. */
 
 import type { LocalTime } from "../../kernel/time.ts";
+import { deleteEntry, setEntry } from "../../parts/collections/key-changes.ts";
 import { noteIndexed } from "./index-tombstones.ts";
 import type { AckTarget, CassandraEffects, CassandraRecord } from "./messages.ts";
 import { noteAccepted, noteCommitted, notePromise, noteTakenOver } from "./paxos/acceptor-state.ts";
@@ -82,8 +83,9 @@ function noteRow(state: NodeState, key: string, row: Row): void {
   const { rows } = state;
   const existing = rows.get(key);
   if (hasCassandraBug(state, "deletes-leave-nothing") && row.tombstone !== undefined)
-    rows.delete(key);
-  else if (existing === undefined || hasCassandraBug(state, "last-come-wins")) rows.set(key, row);
+    deleteEntry(rows, key);
+  else if (existing === undefined || hasCassandraBug(state, "last-come-wins"))
+    setEntry(rows, key, row);
   else if (
     hasCassandraBug(state, "first-of-two-wins") &&
     getFirstCellTimestamp(existing) === getFirstCellTimestamp(row)
@@ -94,7 +96,7 @@ function noteRow(state: NodeState, key: string, row: Row): void {
 
 function mergeRow(state: NodeState, key: string, existing: Row, row: Row): void {
   const mergedRow = mergeRows(existing, row);
-  state.rows.set(key, mergedRow);
+  setEntry(state.rows, key, mergedRow);
   if (existing.cells.length > 1 || row.cells.length > 1)
     noteIndexed(state, key, existing, mergedRow);
 }
@@ -117,8 +119,8 @@ export function compact(state: NodeState, at: LocalTime, effects: CassandraEffec
 function purgeTombstones({ rows }: NodeState, keys: readonly string[], before: number): void {
   for (const key of keys) {
     const remaining = withoutExpired(rows.get(key) ?? emptyRow, before);
-    if (remaining.tombstone === undefined && remaining.cells.length === 0) rows.delete(key);
-    else rows.set(key, remaining);
+    if (remaining.tombstone === undefined && remaining.cells.length === 0) deleteEntry(rows, key);
+    else setEntry(rows, key, remaining);
   }
 }
 
@@ -128,7 +130,8 @@ function noteHint(
 ): void {
   const targetHints = hints.get(to) ?? new Map<number | string, StoredHint>();
   const existing = targetHints.get(id ?? key);
-  targetHints.set(
+  setEntry(
+    targetHints,
     id ?? key,
     existing === undefined
       ? { key, row, since: at }
@@ -146,6 +149,6 @@ function forgetHint(
   const existing = targetHints?.get(id ?? key);
   if (targetHints === undefined || existing === undefined) return;
   if (id === undefined && mergeRows(row, existing.row) !== row) return;
-  targetHints.delete(id ?? key);
+  deleteEntry(targetHints, id ?? key);
   if (targetHints.size === 0) hints.delete(to);
 }

@@ -1,6 +1,7 @@
 /** A node's storage: its own keys with their Merkle trees, and hinted replicas for other nodes. */
 
 import type { Address } from "../../kernel/role.ts";
+import { deleteEntry, setEntry } from "../../parts/collections/key-changes.ts";
 import { getCachedRingPosition } from "../../parts/replication/hash-ring.ts";
 import { emptyTree, getLeafIndex, rehash } from "../../parts/replication/merkle-tree.ts";
 import { mergeMembers } from "./membership.ts";
@@ -96,10 +97,10 @@ function applyOwnVersions(state: NodeState, key: string, versions: Versions): vo
   const newVersions = mergeVersions(before?.versions ?? [], versions, setup.config);
   const mayForget = hasDynamoBug(state, "deletes-leave-nothing");
   if (mayForget && newVersions.every(({ value }) => value === undefined)) {
-    keys.delete(key);
+    deleteEntry(keys, key);
     return updateMerkleTree(state, key, position, before?.versions ?? [], []);
   }
-  keys.set(key, { position, versions: newVersions });
+  setEntry(keys, key, { position, versions: newVersions });
   updateMerkleTree(state, key, position, before?.versions ?? [], newVersions);
 }
 
@@ -143,7 +144,7 @@ function applyMembershipChange(state: NodeState, machines: string): void {
     const homeReplicas = getHomeReplicas(state, position);
     if (homeReplicas.includes(self)) updateMerkleTree(state, key, position, [], versions);
     else {
-      keys.delete(key);
+      deleteEntry(keys, key);
       for (const to of homeReplicas) if (!before.includes(to)) addHint(state, to, key, versions);
     }
   }

@@ -3,6 +3,8 @@
  * majority-committed version and all later ones. A rollback removes the newest versions.
  */
 
+import { countLeading } from "../../parts/collections/binary-search.ts";
+import { reportChange, setEntry } from "../../parts/collections/key-changes.ts";
 import type { Value } from "../../parts/requests/condition.ts";
 import type { Attributes, Get, RequestId } from "../../parts/requests/operation.ts";
 import type { OpTime } from "./optime.ts";
@@ -46,7 +48,7 @@ export function applyDocumentChange(
   const version: Version = { at, ...content };
   const versions = documents.get(key);
   if (versions === undefined) {
-    documents.set(key, [version]);
+    setEntry(documents, key, [version]);
     return;
   }
   let obsoleteCount = 0;
@@ -54,6 +56,7 @@ export function applyDocumentChange(
     obsoleteCount += 1;
   if (obsoleteCount > 0) versions.splice(0, obsoleteCount);
   versions.push(version);
+  reportChange(documents, key);
 }
 
 export const getNewestVersion = (documents: Documents, key: string): Version | undefined =>
@@ -62,11 +65,7 @@ export const getNewestVersion = (documents: Documents, key: string): Version | u
 /** Returns the document as of the given optime. */
 export function getVersionAt(documents: Documents, key: string, upTo: OpTime): Version | undefined {
   const versions = documents.get(key);
-  if (versions === undefined) return undefined;
-  for (let index = versions.length - 1; index >= 0; index -= 1) {
-    if (versions[index]!.at <= upTo) return versions[index];
-  }
-  return undefined;
+  return versions?.[countLeading(versions, ({ at }) => at <= upTo) - 1];
 }
 
 export function rollBackDocument(documents: Documents, key: string, after: OpTime): void {
@@ -75,4 +74,5 @@ export function rollBackDocument(documents: Documents, key: string, after: OpTim
     versions.pop();
   }
   if (versions?.length === 0) documents.delete(key);
+  reportChange(documents, key);
 }

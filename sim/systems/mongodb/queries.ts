@@ -3,8 +3,9 @@
  * member and updated with the documents, so it never lags. Index lookups take no simulated time.
  */
 
-import { computeQueryBounds, itemKey } from "../../parts/items/primary-key.ts";
-import { toSortRange } from "../../parts/items/sort-range.ts";
+import { getIndex } from "../../parts/collections/sorted-index.ts";
+import { computeKeyRange, resumeRange, takePage } from "../../parts/items/page-range.ts";
+import { itemKey } from "../../parts/items/primary-key.ts";
 import type { Page, PageItem, PageRequest } from "../../parts/requests/operation.ts";
 import type { DocumentKey } from "./documents.ts";
 import { type Documents, getNewestVersion, getVersionAt, type Version } from "./documents.ts";
@@ -23,70 +24,79 @@ export const isSupportedQuery = (request: PageRequest): boolean =>
   request.kind === "scan" || request.index === undefined || request.wanted.kind === "all";
 
 /**
- * Returns the matching documents. `upTo` is the last optime that the read concern allows, or
- * undefined for the newest.
+ * Lists the matching documents in page order, which is by key hash. `upTo` is the last optime that
+ * the read concern allows, or undefined for the newest.
  */
-export function findMatchingDocuments(
+export function* listMatchingDocuments(
   documents: Documents,
   request: PageRequest,
   upTo: OpTime | undefined,
   isVisible: (position: string, key: string) => boolean,
-): readonly DocumentMatch[] {
-  const filter = createFilter(request);
-  const matches: DocumentMatch[] = [];
-  for (const name of documents.keys()) {
-    const version =
-      upTo === undefined ? getNewestVersion(documents, name) : getVersionAt(documents, name, upTo);
-    if (version?.value === undefined || version.isInternal === true) continue;
+): Generator<DocumentMatch> {
+  const { table } = request;
+  const attribute = request.kind === "query" ? request.index : undefined;
+  const seesOlder = upTo !== undefined;
+  const index = getIndex(
+    documents,
+    JSON.stringify([table, attribute, seesOlder]),
+    (versions, name) => {
+      const positions = new Set<string>();
+      for (let offset = versions.length - 1; offset >= 0; offset -= 1) {
+        const position = findPosition(name, versions[offset], table, attribute);
+        if (position !== undefined) positions.add(position);
+        // Without an attribute, all versions have the same position.
+        if (!seesOlder || (attribute === undefined && position !== undefined)) break;
+      }
+      return [...positions];
+    },
+  );
+  const prefix = attribute === undefined ? "" : toPrefix(request.key);
+  const range =
+    attribute === undefined ? computeKeyRange(request) : { from: prefix, to: `${prefix}\uffff` };
+  for (const { position, key: name } of index.scan(resumeRange(request, range, prefix))) {
+    const version = seesOlder
+      ? getVersionAt(documents, name, upTo)
+      : getNewestVersion(documents, name);
+    if (version === undefined || findPosition(name, version, table, attribute) !== position)
+      continue;
     const { of: documentKey = { key: name } } = version;
-    if (documentKey.table !== request.table || !filter.document(documentKey, version)) continue;
-    const position = itemKey(documentKey.key, documentKey.sort);
-    if (filter.place(position) && isVisible(position, documentKey.key))
-      matches.push({ place: position, item: toPageItem(request, documentKey, version) });
+    const place = position.slice(prefix.length);
+    if (isVisible(place, documentKey.key))
+      yield { place, item: toPageItem(request, documentKey, version) };
   }
-  return matches;
+}
+
+/** Returns a version's position in a collection, or in the collection's index on `attribute`. */
+function findPosition(
+  name: string,
+  version: Version | undefined,
+  table: string | undefined,
+  attribute: string | undefined,
+): string | undefined {
+  if (version?.value === undefined || version.isInternal || version.of?.table !== table)
+    return undefined;
+  const place = itemKey(version.of?.key ?? name, version.of?.sort);
+  if (attribute === undefined) return place;
+  const value = version.attributes?.[attribute];
+  return value === undefined ? undefined : toPrefix(value) + place;
+}
+
+/** No quoted string is a prefix of another one. */
+const toPrefix = (value: unknown): string => JSON.stringify(String(value));
+
+/** Returns the first page of matches that are in page order. */
+export function takeFirstPage(matches: Iterable<DocumentMatch>, request: PageRequest): Page {
+  const { taken, resumesAfter } = takePage(matches, request, firstBatchSize);
+  return { items: taken.map(({ item }) => item), last: resumesAfter?.place };
 }
 
 /** Sorts the matches by key hash, ascending or descending, and returns the first page. */
 export function buildPage(matches: readonly DocumentMatch[], request: PageRequest): Page {
-  const { limit = firstBatchSize } = request;
   const isBackwards = request.kind === "query" && request.backwards;
-  const ordered = [...matches].sort((one, other) =>
-    one.place < other.place === isBackwards ? 1 : -1,
+  return takeFirstPage(
+    matches.toSorted((one, other) => (one.place < other.place === isBackwards ? 1 : -1)),
+    request,
   );
-  const returned = ordered.slice(0, Math.min(limit, firstBatchSize));
-  return {
-    items: returned.map(({ item }) => item),
-    last: returned.length < ordered.length ? returned.at(-1)?.place : undefined,
-  };
-}
-
-/**
- * A document matches if it passes both tests: one on its key and content, and one on its sort
- * position (`place`).
- */
-interface QueryFilter {
-  document(documentKey: DocumentKey, version: Version): boolean;
-  place(place: string): boolean;
-}
-
-function createFilter(request: PageRequest): QueryFilter {
-  const { startAfter } = request;
-  const isBackwards = request.kind === "query" && request.backwards;
-  const isAfterCursor = (position: string): boolean =>
-    startAfter === undefined || (isBackwards ? position < startAfter : position > startAfter);
-  if (request.kind === "scan") return { document: () => true, place: isAfterCursor };
-  const { index, key, wanted: sortKeyCondition } = request;
-  if (index !== undefined) {
-    const matchesIndex = (_documentKey: DocumentKey, { attributes }: Version): boolean =>
-      attributes?.[index] !== undefined && String(attributes[index]) === key;
-    return { document: matchesIndex, place: isAfterCursor };
-  }
-  const { from, to } = computeQueryBounds(key, toSortRange(sortKeyCondition));
-  return {
-    document: (documentKey) => documentKey.key === key,
-    place: (position) => position >= from && position < to && isAfterCursor(position),
-  };
 }
 
 function toPageItem(

@@ -14,7 +14,7 @@ import { getNewestVersion, getVersionAt } from "./documents.ts";
 import type { MongoEffects, RoutedMongoRequest } from "./messages.ts";
 import { writeEntry } from "./oplog-writer.ts";
 import type { OpTime } from "./optime.ts";
-import { buildPage, findMatchingDocuments, isSupportedQuery } from "./queries.ts";
+import { isSupportedQuery, listMatchingDocuments, takeFirstPage } from "./queries.ts";
 import { getRecipient, sendResponse } from "./responses.ts";
 import type { Config } from "./settings.ts";
 import { isOwnedByShard } from "./sharding/ownership.ts";
@@ -97,8 +97,8 @@ function readPage(state: MemberState, pageRequest: PageRequest, upTo: OpTime): R
   const isVisible = (_position: string, key: string): boolean =>
     concern === "available" ||
     isOwnedByShard(state, getCachedKeyHash(key, state.setup.config.keySalt));
-  const page = buildPage(
-    findMatchingDocuments(
+  const page = takeFirstPage(
+    listMatchingDocuments(
       state.documents,
       resolveIndexName(pageRequest, state.setup.indexes),
       snapshot,

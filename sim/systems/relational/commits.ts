@@ -5,6 +5,8 @@
  */
 
 import type { Address } from "../../kernel/role.ts";
+import { countLeading } from "../../parts/collections/binary-search.ts";
+import { appendTo } from "../../parts/collections/group-by.ts";
 import type { Lsn } from "../../parts/replication/replicated-log.ts";
 import { recordAt } from "../../parts/replication/replicated-log.ts";
 import type { Response } from "../../parts/requests/operation.ts";
@@ -60,6 +62,7 @@ export function commit(
     return [pendingCommit];
   }
   primaryState!.committing.push(pendingCommit);
+  appendTo(primaryState!.awaitedLsns, level, lsn);
   flushWal(state, effects);
   return [];
 }
@@ -71,12 +74,18 @@ export function takeConfirmed(state: ServerState): readonly PendingCommit[] {
   const getLsnForLevel = createConfirmationLookup(state);
   const { committing } = primaryState;
   if (committing[0]!.lsn > getLsnForLevel("local")) return noCommits;
-  const confirmedCommits = committing.filter(({ lsn, level }) => lsn <= getLsnForLevel(level));
-  if (confirmedCommits.length > 0) {
-    primaryState.committing = committing.filter(({ lsn, level }) => lsn > getLsnForLevel(level));
+  let confirmed: number[] = [];
+  for (const [level, lsns] of primaryState.awaitedLsns) {
+    const count = countLeading(lsns, (lsn) => lsn <= getLsnForLevel(level));
+    if (count > 0) confirmed = confirmed.concat(lsns.splice(0, count));
   }
-  return confirmedCommits;
+  return confirmed
+    .sort((one, other) => one - other)
+    .map((lsn) => committing.splice(findCommit(committing, lsn), 1)[0]!);
 }
+
+const findCommit = (commits: readonly PendingCommit[], lsn: number): number =>
+  countLeading(commits, (each) => each.lsn < lsn);
 
 const noCommits: readonly PendingCommit[] = [];
 
@@ -92,13 +101,11 @@ export function takeNewlyVisible({
   const { engine, semiSyncWaitPoint } = setup.config;
   if (engine !== "mysql" || semiSyncWaitPoint !== "AFTER_COMMIT" || primaryState === undefined)
     return noCommits;
-  const becomesVisible = ({ lsn, isShown }: PendingCommit): boolean =>
-    !isShown && lsn <= disk.flushed;
-  const newlyVisible = primaryState.committing.filter(becomesVisible);
-  if (newlyVisible.length === 0) return noCommits;
-  primaryState.committing = primaryState.committing.map((each) =>
-    becomesVisible(each) ? { ...each, isShown: true } : each,
-  );
+  const { committing } = primaryState;
+  const first = countLeading(committing, ({ isShown }) => isShown);
+  const newlyVisible = committing.slice(first, findCommit(committing, disk.flushed + 1));
+  for (const [offset, each] of newlyVisible.entries())
+    committing[first + offset] = { ...each, isShown: true };
   return newlyVisible;
 }
 
@@ -107,8 +114,14 @@ export function takeNewlyVisible({
  * back, so it now waits only for the local disk.
  */
 export function stopWaiting({ primaryState }: ServerState, commit: PendingCommit): void {
-  primaryState!.committing = primaryState!.committing.map((each) =>
-    each === commit ? { ...each, level: "local" } : each,
+  const { committing, awaitedLsns } = primaryState!;
+  const { lsn, level } = commit;
+  committing[findCommit(committing, lsn)] = { ...commit, level: "local" };
+  const lsns = awaitedLsns.get(level)!;
+  lsns.splice(lsns.indexOf(lsn), 1);
+  awaitedLsns.set(
+    "local",
+    [...(awaitedLsns.get("local") ?? []), lsn].sort((one, other) => one - other),
   );
 }
 

@@ -6,16 +6,20 @@
  * is aborted.
  */
 
+import { deleteEntry, reportChange, setEntry } from "../../parts/collections/key-changes.ts";
+import { getIndex } from "../../parts/collections/sorted-index.ts";
 import type { Database, SsiCommit, SsiTransaction, Transaction } from "./database.ts";
 
 export function trackSsiRead(database: Database, transaction: Transaction, key: string): void {
   if (!transaction.isolation.tracksReads) return;
   const reader = getOrTrack(database, transaction);
-  reader.reads.add(key);
-  reader.readsIndex ||= transaction.isolation.reads === "snapshot";
-  for (const writer of database.tracked.values()) {
-    if (writer === reader || !overlapsRead(writer.writes, key) || isSeenBy(reader, writer))
-      continue;
+  recordAccess(database, reader, "reads", key);
+  if (transaction.isolation.reads === "snapshot")
+    recordAccess(database, reader, "reads", indexPageKey);
+  for (const writer of key === wholeTableKey
+    ? database.tracked.values()
+    : listAccessors(database, "writes", [key])) {
+    if (writer === reader || writer.writes.size === 0 || isSeenBy(reader, writer)) continue;
     addRwDependency(database, reader, writer);
   }
 }
@@ -31,16 +35,39 @@ export function startSsiTracking(database: Database, transaction: Transaction): 
 /** The read key for a full table scan, which also conflicts with inserted rows. */
 export const wholeTableKey = "*";
 
-const overlapsRead = (keys: ReadonlySet<string>, key: string): boolean =>
-  keys.has(key) || (key === wholeTableKey && keys.size > 0);
+/** The read key for a predicate lock on a page of the primary key index. */
+const indexPageKey = "\0index page";
+
+type AccessKind = "reads" | "writes";
+
+function recordAccess(
+  { accesses }: Database,
+  entry: SsiTransaction,
+  kind: AccessKind,
+  key: string,
+): void {
+  entry[kind].add(key);
+  accesses[kind].set(key, (accesses[kind].get(key) ?? new Set<number>()).add(entry.id));
+}
+
+/** Lists the transactions that read or wrote any of these keys, in the order in which their tracking began. */
+function listAccessors(
+  { accesses, tracked }: Database,
+  kind: AccessKind,
+  keys: readonly string[],
+): readonly SsiTransaction[] {
+  const found = new Set<SsiTransaction>();
+  for (const key of keys)
+    for (const id of accesses[kind].get(key) ?? []) found.add(tracked.get(id)!);
+  return [...found].sort((one, other) => one.sequence - other.sequence);
+}
 
 export function trackSsiWrite(database: Database, transaction: Transaction, key: string): void {
   if (!transaction.isolation.tracksReads) return;
   const writer = getOrTrack(database, transaction);
-  writer.writes.add(key);
-  for (const reader of database.tracked.values()) {
-    const hasRead = reader.reads.has(key) || reader.reads.has(wholeTableKey);
-    if (reader === writer || !hasRead || isSeenBy(writer, reader)) continue;
+  recordAccess(database, writer, "writes", key);
+  for (const reader of listAccessors(database, "reads", [key, wholeTableKey])) {
+    if (reader === writer || isSeenBy(writer, reader)) continue;
     addRwDependency(database, reader, writer);
   }
 }
@@ -61,8 +88,8 @@ export function trackSsiInsert(
   if (duplicateKey !== undefined) trackSsiWrite(database, transaction, duplicateKey);
   if (!transaction.isolation.tracksReads || database.rows.size > indexPageRows) return;
   const writer = getOrTrack(database, transaction);
-  for (const reader of database.tracked.values()) {
-    if (reader === writer || !reader.readsIndex || isSeenBy(writer, reader)) continue;
+  for (const reader of listAccessors(database, "reads", [indexPageKey])) {
+    if (reader === writer || isSeenBy(writer, reader)) continue;
     addRwDependency(database, reader, writer);
   }
 }
@@ -71,10 +98,9 @@ export function trackSsiInsert(
 export function trackStandaloneRead(database: Database, id: number, key: string): void {
   if (database.tracked.size === 0) return;
   const reader = track(database, id, database.visibleCommits);
-  reader.reads.add(key);
-  for (const writer of database.tracked.values()) {
-    if (writer.writes.has(key) && !isSeenBy(reader, writer))
-      addRwDependency(database, reader, writer);
+  recordAccess(database, reader, "reads", key);
+  for (const writer of listAccessors(database, "writes", [key])) {
+    if (!isSeenBy(reader, writer)) addRwDependency(database, reader, writer);
   }
   recordCommitDecision(database, id);
   recordCommitVisible(database, id);
@@ -88,20 +114,23 @@ function getOrTrack(database: Database, { id, snapshot }: Transaction): SsiTrans
   return database.tracked.get(id) ?? track(database, id, snapshot ?? database.visibleCommits);
 }
 
-function track({ tracked }: Database, id: number, snapshot: number): SsiTransaction {
+function track({ tracked, accesses }: Database, id: number, snapshot: number): SsiTransaction {
+  // The items of a transactional read share one ID.
+  const earlier = tracked.get(id);
+  if (earlier !== undefined) forgetAccesses(accesses, earlier);
   const entry: SsiTransaction = {
     id,
+    sequence: earlier?.sequence ?? accesses.trackedCount++,
     snapshot,
     reads: new Set(),
     writes: new Set(),
-    readsIndex: false,
     readers: new Set(),
     writers: new Set(),
     pastWriter: undefined,
     committed: undefined,
     isDoomed: false,
   };
-  tracked.set(id, entry);
+  setEntry(tracked, id, entry);
   // Read it back, because in check mode the map returns a draft of the object.
   return tracked.get(id)!;
 }
@@ -180,26 +209,44 @@ export function recordCommitVisible(database: Database, id: number): void {
   const entry = database.tracked.get(id);
   if (entry?.committed === undefined) return;
   entry.committed = { order: entry.committed.order, commitNumber: database.visibleCommits };
+  reportChange(database.tracked, id);
   pruneCommitted(database);
 }
 
 export function untrackAborted(database: Database, id: number): void {
-  if (database.tracked.delete(id)) pruneCommitted(database);
+  if (!database.tracked.has(id)) return;
+  untrack(database, id);
+  pruneCommitted(database);
+}
+
+function untrack({ tracked, accesses }: Database, id: number): void {
+  forgetAccesses(accesses, tracked.get(id)!);
+  deleteEntry(tracked, id);
+}
+
+function forgetAccesses(accesses: Database["accesses"], entry: SsiTransaction): void {
+  for (const kind of ["reads", "writes"] as const) {
+    for (const key of entry[kind]) {
+      const ids = accesses[kind].get(key)!;
+      if (ids.size === 1) accesses[kind].delete(key);
+      else ids.delete(entry.id);
+    }
+  }
 }
 
 /**
  * Stops tracking transactions that committed before all active transactions began. Each reader of a
  * dropped transaction keeps the earliest such commit in `pastWriter`.
  */
-function pruneCommitted({ tracked }: Database): void {
-  let oldestSnapshot = Number.POSITIVE_INFINITY;
-  for (const { committed, snapshot } of tracked.values()) {
-    if (committed?.commitNumber === undefined && snapshot < oldestSnapshot)
-      oldestSnapshot = snapshot;
-  }
-  if (oldestSnapshot === Number.POSITIVE_INFINITY) return tracked.clear();
-  for (const { id, committed, readers } of tracked.values()) {
-    if (committed?.commitNumber === undefined || committed.commitNumber > oldestSnapshot) continue;
+function pruneCommitted(database: Database): void {
+  const { tracked } = database;
+  // An active transaction sorts just after the last commit in its snapshot.
+  const timeline = getIndex(tracked, "timeline", ({ committed, snapshot }) => [
+    committed?.commitNumber ?? snapshot + 0.5,
+  ]);
+  while (timeline.first !== undefined) {
+    const { id, committed, readers } = tracked.get(timeline.first.key)!;
+    if (committed?.commitNumber === undefined) return;
     for (const reader of readers) {
       const trackedReader = tracked.get(reader);
       if (
@@ -209,6 +256,6 @@ function pruneCommitted({ tracked }: Database): void {
         continue;
       trackedReader.pastWriter = committed;
     }
-    tracked.delete(id);
+    untrack(database, id);
   }
 }

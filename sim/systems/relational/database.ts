@@ -2,6 +2,8 @@
 
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
+import { deleteEntry, reportChange, setEntry } from "../../parts/collections/key-changes.ts";
+import { getIndex } from "../../parts/collections/sorted-index.ts";
 import type { Value } from "../../parts/requests/condition.ts";
 import type { PageItem, RequestId, Scan } from "../../parts/requests/operation.ts";
 import { createIndexes, type Index, type IndexSpec, updateIndexEntries } from "./indexes.ts";
@@ -67,12 +69,12 @@ export interface LockWait {
 /** SSI state of a serializable PostgreSQL transaction (see `conflicts.ts`). */
 export interface SsiTransaction {
   readonly id: number;
+  /** The number of transactions whose tracking began earlier. */
+  readonly sequence: number;
   /** The number of commits visible to the transaction. */
   readonly snapshot: number;
   readonly reads: Set<string>;
   readonly writes: Set<string>;
-  /** True if the transaction has a predicate lock on a page of the primary key index. */
-  readsIndex: boolean;
   /** The transactions that read a row that this transaction overwrites. */
   readonly readers: Set<number>;
   /** The transactions that overwrite a row that this transaction read. */
@@ -114,6 +116,10 @@ export interface Database {
   locks: LockTable;
   /** The serializable transactions that can still conflict, by ID. */
   tracked: Map<number, SsiTransaction>;
+  /** The IDs of the tracked transactions, by the keys that they read and wrote. */
+  accesses: Readonly<Record<"reads" | "writes", Map<string, Set<number>>>> & {
+    trackedCount: number;
+  };
   /** The number of tracked transactions whose commit has entered the log so far. */
   decided: number;
   /**
@@ -131,6 +137,7 @@ export const createDatabase = (indexes: readonly IndexSpec[] = []): Database => 
   transactions: new Map(),
   locks: createLockTable(),
   tracked: new Map(),
+  accesses: { reads: new Map(), writes: new Map(), trackedCount: 0 },
   decided: 0,
 });
 
@@ -153,21 +160,35 @@ export function beginTransaction(
     isCommitting: false,
     lastActiveAt: at,
   };
-  transactions.set(id, transaction);
+  setEntry(transactions, id, transaction);
   return transaction;
+}
+
+/** Indexes and observers follow these fields, so they must not be assigned directly. */
+export function updateTransaction(
+  { transactions }: Database,
+  transaction: Transaction,
+  fields: Partial<Pick<Transaction, "snapshot" | "waiting">>,
+): void {
+  reportChange(transactions, Object.assign(transaction, fields).id);
+}
+
+/** Returns the transaction's snapshot, which it takes now if it has none. */
+export function getSnapshot(database: Database, transaction: Transaction): number {
+  if (transaction.snapshot === undefined)
+    updateTransaction(database, transaction, { snapshot: database.visibleCommits });
+  return transaction.snapshot!;
 }
 
 /** Returns the oldest snapshot in use, or undefined if there is none. */
 export function findOldestSnapshot({ transactions, scans }: Database): number | undefined {
-  let oldest: number | undefined;
-  for (const { snapshot } of transactions.values()) {
-    if (snapshot !== undefined && (oldest === undefined || snapshot < oldest)) oldest = snapshot;
-  }
-  for (const { snapshot } of scans?.values() ?? []) {
-    if (oldest === undefined || snapshot < oldest) oldest = snapshot;
-  }
-  return oldest;
+  const oldest = getIndex(transactions, "snapshot", listSnapshot).first?.position;
+  // Scans are stored in the order in which they began.
+  const scan = scans?.values().next().value;
+  return scan === undefined ? oldest : Math.min(scan.snapshot, oldest ?? scan.snapshot);
 }
+
+const listSnapshot = ({ snapshot }: Transaction) => (snapshot === undefined ? [] : [snapshot]);
 
 /**
  * Makes all of a commit's changes visible atomically. Returns the new number of visible commits.
@@ -194,6 +215,6 @@ export function endTransaction(
   { transactions, locks }: Database,
   { id, locked, waiting }: Transaction,
 ): readonly number[] {
-  transactions.delete(id);
+  deleteEntry(transactions, id);
   return unlock(locks, id, locked, waiting?.key);
 }

@@ -8,6 +8,7 @@ import { findBlockingTransactions } from "./locks.ts";
  */
 export function findWaitCycle(database: Database, start: number): readonly number[] | undefined {
   const { transactions, locks } = database;
+  if (!mayCloseCycle(database, start)) return undefined;
   const visited = new Set<number>();
   const visit = (id: number, path: readonly number[]): readonly number[] | undefined => {
     const waiting = transactions.get(id)?.waiting;
@@ -22,6 +23,25 @@ export function findWaitCycle(database: Database, start: number): readonly numbe
     return undefined;
   };
   return visit(start, [start]);
+}
+
+/**
+ * Follows the awaited rows instead of their waiters, so that the length of a queue does not matter.
+ * A queue has no cycle of its own, so a cycle must return to the first row through a lock's holder.
+ */
+function mayCloseCycle({ transactions, locks }: Database, start: number): boolean {
+  const first = transactions.get(start)?.waiting?.key;
+  const keys = new Set(first === undefined ? [] : [first]);
+  for (const key of keys) {
+    // An insert waits for locks that the row does not list.
+    if (locks.inserts.some((insert) => insert.key === key)) return true;
+    for (const { transaction } of locks.rows.get(key)?.holders ?? []) {
+      const next = transactions.get(transaction)?.waiting?.key;
+      if (next === first) return true;
+      if (next !== undefined) keys.add(next);
+    }
+  }
+  return false;
 }
 
 /**

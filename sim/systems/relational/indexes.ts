@@ -4,7 +4,9 @@
  * row.
  */
 
-import { inKeyOrder } from "../../parts/items/key-range.ts";
+import { deleteEntry, reportChange } from "../../parts/collections/key-changes.ts";
+import { getIndex } from "../../parts/collections/sorted-index.ts";
+import { resumeRange, takePage } from "../../parts/items/page-range.ts";
 import { sumItemBytes } from "../../parts/items/payload-bytes.ts";
 import type { SecondaryIndex } from "../../parts/items/secondary-index.ts";
 import type { PageItem, Query, Response } from "../../parts/requests/operation.ts";
@@ -42,13 +44,13 @@ export function updateIndexEntries(indexes: readonly Index[], rows: Rows, change
     if (after === undefined) continue;
     const names = entries.get(after);
     if (names === undefined) entries.set(after, new Set([change.key]));
-    else names.add(change.key);
+    else reportChange(names.add(change.key), change.key);
   }
 }
 
 function removeEntry(entries: Index["entries"], value: string, name: string): void {
   const names = entries.get(value);
-  names?.delete(name);
+  if (names !== undefined) deleteEntry(names, name);
   if (names?.size === 0) entries.delete(value);
 }
 
@@ -62,19 +64,17 @@ export function queryIndex(
   maxItems: number,
   effects: ServerEffects,
 ): Response {
-  const { request, key, wanted: sortCondition, startAfter, backwards, limit = maxItems } = query;
+  const { request, key, wanted: sortCondition } = query;
   const index = indexes.find(({ spec }) => spec.name === query.index && spec.table === query.table);
   if (index === undefined || sortCondition.kind !== "all") {
     return { kind: "rejected", request, reason: "unsupported" };
   }
   effects.mark("index-searched");
-  const inOrder = [...(index.entries.get(key) ?? [])].sort(inKeyOrder);
-  if (backwards) inOrder.reverse();
-  const remaining = inOrder.filter(
-    (name) => startAfter === undefined || (backwards ? name < startAfter : name > startAfter),
-  );
-  const names = remaining.slice(0, Math.min(limit, maxItems));
-  const items = names.map((name): PageItem => {
+  const names = getIndex(index.entries.get(key) ?? new Set<string>(), "name", (_, name: string) => [
+    name,
+  ]);
+  const { taken, resumesAfter } = takePage(names.scan(resumeRange(query, {})), query, maxItems);
+  const items = taken.map(({ key: name }): PageItem => {
     effects.mark("row-looked-up");
     const { value, bytes, position: version, of: rowKey = { key: name } } = rows.get(name)!;
     return {
@@ -86,12 +86,11 @@ export function queryIndex(
       version,
     };
   });
-  const last = names.length < remaining.length ? names.at(-1) : undefined;
   return {
     kind: "done",
     request,
     value: undefined,
-    page: { items, last },
+    page: { items, last: resumesAfter?.key },
     payloadBytes: sumItemBytes(items),
   };
 }

@@ -2,12 +2,13 @@
 
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
+import { getIndex } from "../../parts/collections/sorted-index.ts";
 import { stopWaiting } from "./commits.ts";
-import type { Statement, Transaction } from "./database.ts";
+import { type Statement, type Transaction, updateTransaction } from "./database.ts";
 import { findWaitCycle } from "./deadlocks.ts";
 import { leaveQueue } from "./locks.ts";
 import type { Cancel, ServerEffects } from "./messages.ts";
-import { scheduleLockWaitCheck } from "./session-timers.ts";
+import { computeWaitDeadline, scheduleLockWaitCheck } from "./session-timers.ts";
 import {
   abortTransaction,
   acknowledgeConfirmedCommits,
@@ -22,25 +23,31 @@ export function onLockWaitTimer(state: ServerState, at: LocalTime, effects: Serv
   const { database, setup } = state;
   const { engine, deadlockTimeout, lockTimeout, deadlockDetection } = setup.config;
   state.waitsDue = undefined;
-  for (const transaction of [...database.transactions.values()]) {
+  const { transactions } = database;
+  const deadlines = getIndex(transactions, "deadline", ({ waiting }) =>
+    waiting === undefined ? [] : [computeWaitDeadline(setup, waiting)],
+  );
+  // Without a delay, a wait that begins during this loop is due too.
+  for (const id of deadlockTimeout === 0 ? [...transactions.keys()] : deadlines.listUpTo(at)) {
+    const transaction = transactions.get(id);
+    if (transaction?.waiting === undefined) continue;
     const { waiting } = transaction;
-    if (waiting === undefined || !database.transactions.has(transaction.id)) continue;
     const waited = at - waiting.since;
     if (waited >= lockTimeout) {
       effects.mark("lock-time-out");
       abandonStatement(state, transaction, waiting.statement, "lock-timeout", at, effects);
     } else if (engine === "postgresql" && deadlockDetection && waited >= deadlockTimeout) {
       if (waiting.isChecked) continue;
-      waiting.isChecked = true;
+      updateTransaction(database, transaction, { waiting: { ...waiting, isChecked: true } });
       // The transaction that detects the cycle is the victim.
       if (findWaitCycle(database, transaction.id) !== undefined) {
         failTransaction(state, transaction, waiting.statement, "deadlock", at, effects);
       }
     }
   }
-  for (const { waiting } of database.transactions.values()) {
-    if (waiting !== undefined) scheduleLockWaitCheck(state, waiting, at, effects);
-  }
+  const next = deadlines.first;
+  if (next !== undefined)
+    scheduleLockWaitCheck(state, transactions.get(next.key)!.waiting!, at, effects);
 }
 
 /** Rolls back the open transactions of a client or proxy whose connection has ended. */
@@ -67,20 +74,28 @@ export function onCancel(
   effects: ServerEffects,
 ): void {
   const { database, primaryState, setup } = state;
+  const [id] = getIndex(database.transactions, "request", ({ waiting }) =>
+    waiting === undefined ? [] : [waiting.statement.request.request],
+  ).listAt(request);
+  if (id !== undefined) {
+    const waiter = database.transactions.get(id)!;
+    return abandonStatement(
+      state,
+      waiter,
+      waiter.waiting!.statement,
+      "query-canceled",
+      at,
+      effects,
+    );
+  }
+  if (setup.config.engine !== "postgresql") return;
   const pendingCommit = primaryState?.committing.find(
     ({ response }) => response.request === request,
   );
-  if (pendingCommit !== undefined) {
-    if (setup.config.engine !== "postgresql") return;
-    effects.mark("commit-wait-canceled");
-    stopWaiting(state, pendingCommit);
-    return acknowledgeConfirmedCommits(state, at, effects);
-  }
-  for (const transaction of database.transactions.values()) {
-    const statement = transaction.waiting?.statement;
-    if (statement?.request.request !== request) continue;
-    return abandonStatement(state, transaction, statement, "query-canceled", at, effects);
-  }
+  if (pendingCommit === undefined) return;
+  effects.mark("commit-wait-canceled");
+  stopWaiting(state, pendingCommit);
+  acknowledgeConfirmedCommits(state, at, effects);
 }
 
 /**
@@ -103,7 +118,7 @@ function abandonStatement(
   }
   const { key } = transaction.waiting!;
   rollBackStatement(transaction);
-  transaction.waiting = undefined;
+  updateTransaction(state.database, transaction, { waiting: undefined });
   transaction.lastActiveAt = at;
   effects.send(statement.client, createRejection(statement.request, reason));
   resumeWaiters(state, leaveQueue(state.database.locks, transaction.id, key), at, effects);

@@ -8,8 +8,9 @@
 import type { Value } from "../../parts/requests/condition.ts";
 import { isDoomed, trackSsiRead, wholeTableKey } from "./conflicts.ts";
 import type { Database, SearchProgress, Transaction } from "./database.ts";
-import { findGapAround, isHeldByOther, type LockMode, restoreLock } from "./locks.ts";
+import { isHeldByOther, type LockMode, restoreLock } from "./locks.ts";
 import {
+  findRecordGap,
   getHeldMode,
   isRecord,
   listRecords,
@@ -80,7 +81,7 @@ function lookUpRecord(
 ): Interruption | undefined {
   if (isRecord(database, key)) return visitRecord(database, transaction, search, key);
   if (!transaction.isolation.locksGaps) return undefined;
-  const gap = findGapAround(key, listRecords(database));
+  const gap = findRecordGap(database, key);
   if (gap.before !== undefined) makeLockExplicit(database, gap.before);
   lockGapBetween(database, transaction, gap, search.mode);
   return undefined;

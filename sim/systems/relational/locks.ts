@@ -3,10 +3,12 @@
  * starves.
  */
 
+import { deleteEntry, reportChange, setEntry } from "../../parts/collections/key-changes.ts";
+
 export type LockMode = "shared" | "exclusive";
 
 /** A transaction's hold on a row lock, or its request for one. */
-interface Claim {
+export interface Claim {
   readonly transaction: number;
   readonly mode: LockMode;
   /** Set on a waiting request that also locked the gap before the row. */
@@ -57,17 +59,16 @@ export function lockRow(
   const lock = rows.get(key);
   const claim = { transaction, mode };
   if (lock === undefined) {
-    rows.set(key, { holders: [claim], queue: [] });
+    setEntry(rows, key, { holders: [claim], queue: [] });
     return "granted";
   }
   const ownClaim = lock.holders.find((holder) => holder.transaction === transaction);
   if (ownClaim !== undefined && (ownClaim.mode === "exclusive" || mode === "shared")) return "had";
-  if (findBlockers(lock, claim, lock.queue).length > 0) {
-    lock.queue.push(claim);
-    return "waits";
-  }
-  grant(lock, claim);
-  return ownClaim === undefined ? "granted" : "had";
+  const waits = isBlocked(lock, claim, lock.queue.length);
+  if (waits) lock.queue.push(claim);
+  else grant(lock, claim);
+  reportChange(rows, key);
+  return waits ? "waits" : ownClaim === undefined ? "granted" : "had";
 }
 
 /** True if another transaction holds a lock on the row that conflicts with this mode. */
@@ -83,19 +84,24 @@ const conflicts = (one: Claim, other: Claim): boolean =>
   one.transaction !== other.transaction && (one.mode === "exclusive" || other.mode === "exclusive");
 
 /**
- * Returns the claims that `claim` must wait for: conflicting holders, and conflicting claims ahead
+ * Lists the claims that `claim` must wait for: conflicting holders, and conflicting claims ahead
  * of it in the queue. A transaction that upgrades a shared lock bypasses queued exclusive claims,
  * because they wait for its shared lock (lock0lock.cc in MySQL 9).
  */
-function findBlockers(
-  { holders }: Lock,
-  claim: Claim,
-  queuedAhead: readonly Claim[],
-): readonly Claim[] {
-  const isHolder = holders.some(({ transaction }) => transaction === claim.transaction);
-  const ahead = isHolder ? queuedAhead.filter(({ mode }) => mode === "shared") : queuedAhead;
-  return [...holders, ...ahead].filter((other) => conflicts(other, claim));
+function* listBlockers(lock: Lock, claim: Claim, position: number): Generator<Claim> {
+  for (const other of lock.holders) if (conflicts(other, claim)) yield other;
+  const isUpgrade = isHolder(lock, claim);
+  for (let ahead = 0; ahead < position; ahead += 1) {
+    const other = lock.queue[ahead]!;
+    if (conflicts(other, claim) && (!isUpgrade || other.mode === "shared")) yield other;
+  }
 }
+
+const isBlocked = (lock: Lock, claim: Claim, position: number): boolean =>
+  !listBlockers(lock, claim, position).next().done;
+
+const isHolder = ({ holders }: Lock, { transaction }: Claim): boolean =>
+  holders.some((holder) => holder.transaction === transaction);
 
 function grant(lock: Lock, claim: Claim): void {
   const others = lock.holders.filter(({ transaction }) => transaction !== claim.transaction);
@@ -104,10 +110,13 @@ function grant(lock: Lock, claim: Claim): void {
 
 /** Returns false, and queues the insert, if another transaction has locked the gap. */
 export function mayInsert(table: LockTable, transaction: number, key: string): boolean {
-  if (table.gaps.length === 0 || findGapHolders(table, transaction, key).length === 0) return true;
+  if (!isGapLocked(table, transaction, key)) return true;
   table.inserts.push({ transaction, key });
   return false;
 }
+
+const isGapLocked = ({ gaps }: LockTable, transaction: number, key: string): boolean =>
+  gaps.some((gap) => gap.transaction !== transaction && isWithin(gap, key));
 
 function findGapHolders({ gaps }: LockTable, transaction: number, key: string): readonly number[] {
   return gaps
@@ -164,6 +173,7 @@ export function unlock(
   awaited: string | undefined,
 ): readonly number[] {
   const granted: number[] = [];
+  if (awaited !== undefined) dequeue(table, transaction, awaited);
   for (const key of keys) releaseRow(table, transaction, key, granted);
   if (awaited !== undefined) releaseRow(table, transaction, awaited, granted);
   if (table.gaps.length === 0 && table.inserts.length === 0) return granted;
@@ -177,7 +187,7 @@ function grantInserts(table: LockTable, transaction: number, granted: number[]):
   table.inserts = table.inserts.filter((insert) => {
     if (insert.transaction === transaction) return false;
     if (insert.writer !== undefined && insert.writer !== transaction) return true;
-    if (findGapHolders(table, insert.transaction, insert.key).length > 0) return true;
+    if (isGapLocked(table, insert.transaction, insert.key)) return true;
     granted.push(insert.transaction);
     return false;
   });
@@ -191,36 +201,44 @@ export function leaveQueue(table: LockTable, transaction: number, key: string): 
   const granted: number[] = [];
   const lock = table.rows.get(key);
   if (lock !== undefined) {
-    if (lock.queue.some((claim) => claim.transaction === transaction && claim.addedGap)) {
+    if (dequeue(table, transaction, key)?.addedGap) {
       const gapIndex = table.gaps.findLastIndex(
         (gap) => gap.transaction === transaction && gap.before === key,
       );
       if (gapIndex >= 0) table.gaps.splice(gapIndex, 1);
     }
-    lock.queue = lock.queue.filter((claim) => claim.transaction !== transaction);
     grantWaiters(lock, granted);
+    reportChange(table.rows, key);
   }
   grantInserts(table, transaction, granted);
   return granted;
+}
+
+function dequeue({ rows }: LockTable, transaction: number, key: string): Claim | undefined {
+  const queue = rows.get(key)?.queue ?? [];
+  const position = queue.findIndex((claim) => claim.transaction === transaction);
+  return position < 0 ? undefined : queue.splice(position, 1)[0];
 }
 
 function releaseRow(table: LockTable, transaction: number, key: string, granted: number[]): void {
   const lock = table.rows.get(key);
   if (lock === undefined) return;
   if (lock.queue.length === 0 && lock.holders.length === 1) {
-    if (lock.holders[0]!.transaction === transaction) table.rows.delete(key);
+    if (lock.holders[0]!.transaction === transaction) deleteEntry(table.rows, key);
     return;
   }
   lock.holders = lock.holders.filter((claim) => claim.transaction !== transaction);
-  lock.queue = lock.queue.filter((claim) => claim.transaction !== transaction);
   grantWaiters(lock, granted);
   if (lock.holders.length === 0) table.rows.delete(key);
+  reportChange(table.rows, key);
 }
 
 function grantWaiters(lock: Lock, granted: number[]): void {
   for (let position = 0; position < lock.queue.length; ) {
     const claim = lock.queue[position]!;
-    if (findBlockers(lock, claim, lock.queue.slice(0, position)).length > 0) {
+    if (isBlocked(lock, claim, position)) {
+      // Only the upgrade of a sole shared lock can pass a blocked claim.
+      if (lock.holders.length > 1 || lock.holders[0]?.mode === "exclusive") return;
       position += 1;
       continue;
     }
@@ -245,7 +263,8 @@ export function findBlockingTransactions(
     if (insert === undefined) return [];
     return insert.writer === undefined ? findGapHolders(table, transaction, key) : [insert.writer];
   }
-  return findBlockers(lock, lock.queue[position]!, lock.queue.slice(0, position)).map(
+  return Array.from(
+    listBlockers(lock, lock.queue[position]!, position),
     (other) => other.transaction,
   );
 }

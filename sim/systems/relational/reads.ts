@@ -1,8 +1,10 @@
 /** Standalone reads, which see committed data and never block. */
 
+import { getIndex } from "../../parts/collections/sorted-index.ts";
 import { formatItemName } from "../../parts/items/item-name.ts";
-import { readStorePage, type StoredItem } from "../../parts/items/item-store.ts";
+import { computeKeyRange, resumeRange, takePage } from "../../parts/items/page-range.ts";
 import { sumItemBytes } from "../../parts/items/payload-bytes.ts";
+import { itemKey } from "../../parts/items/primary-key.ts";
 import type { Get, PageRequest, Response, TransactGet } from "../../parts/requests/operation.ts";
 import { trackStandaloneRead } from "./conflicts.ts";
 import type { Database } from "./database.ts";
@@ -16,11 +18,8 @@ const maxPageItems = 100;
 
 /** Builds a scan's response from the snapshot with this many visible commits. */
 export function createScanResponse(rows: Rows, read: PageRequest, snapshot?: number): Response {
-  const page = readStorePage(
-    { items: collectItems(rows, snapshot), writes: 0 },
-    read,
-    maxPageItems,
-  );
+  const { taken, resumesAfter } = takePage(listRows(rows, read, snapshot), read, maxPageItems);
+  const page = { items: taken.map(({ item }) => item), last: resumesAfter?.position };
   const payloadBytes = sumItemBytes(page.items);
   return { kind: "done", request: read.request, value: undefined, page, payloadBytes };
 }
@@ -61,14 +60,20 @@ export function executeRead(database: Database, read: PlainRead, effects: Server
   }
 }
 
-function collectItems(rows: Rows, snapshot = Number.POSITIVE_INFINITY): Map<string, StoredItem> {
-  const items = new Map<string, StoredItem>();
-  for (const key of rows.keys()) {
-    const row = getRowAt(rows, key, snapshot);
+function* listRows(rows: Rows, read: PageRequest, snapshot: number | undefined) {
+  const { table } = read;
+  // A snapshot can still see a deleted row.
+  const seesOlder = snapshot !== undefined;
+  const index = getIndex(rows, JSON.stringify([table, seesOlder]), (newest, name) => {
+    let row = newest;
+    while (seesOlder && row.value === undefined && row.older !== undefined) row = row.older;
+    const { value, of } = row;
+    return value !== undefined && of?.table === table ? [itemKey(of?.key ?? name, of?.sort)] : [];
+  });
+  for (const { position, key: name } of index.scan(resumeRange(read, computeKeyRange(read)))) {
+    const row = getRowAt(rows, name, snapshot ?? Number.POSITIVE_INFINITY);
     if (row?.value === undefined) continue;
-    const { value, bytes, position, of: rowKey } = row;
-    const item = { value, bytes, version: position };
-    items.set(key, rowKey === undefined ? item : { value, bytes, version: position, of: rowKey });
+    const { value, bytes, of } = row;
+    yield { position, item: { key: of?.key ?? name, sort: of?.sort, value, bytes } };
   }
-  return items;
 }

@@ -4,8 +4,18 @@
  * it, or both (a next-key lock). PostgreSQL uses only `lockRecord`.
  */
 
+import { reportChange } from "../../parts/collections/key-changes.ts";
+import { getIndex } from "../../parts/collections/sorted-index.ts";
 import type { Database, Transaction } from "./database.ts";
-import { addGap, findGapAround, isWithin, type LockMode, lockRow, mayInsert } from "./locks.ts";
+import {
+  addGap,
+  findGapAround,
+  type Gap,
+  isWithin,
+  type LockMode,
+  lockRow,
+  mayInsert,
+} from "./locks.ts";
 import type { Change } from "./rows.ts";
 
 type LockKind = "record" | "gap" | "next-key" | "insert";
@@ -26,12 +36,28 @@ export const isRecord = (database: Database, key: string): boolean =>
   database.rows.has(key) || findPendingWrite(database, key) !== undefined;
 
 /** Lists the keys of all records, in no particular order. */
-export function listRecords({ rows, transactions }: Database): string[] {
-  const keys = [...rows.keys()];
+export const listRecords = (database: Database): string[] => [
+  ...database.rows.keys(),
+  ...listUncommittedInserts(database),
+];
+
+function listUncommittedInserts({ rows, transactions }: Database): string[] {
+  const keys: string[] = [];
   for (const { writes } of transactions.values()) {
     for (const key of writes.keys()) if (!rows.has(key)) keys.push(key);
   }
   return keys;
+}
+
+/** Returns the nearest records on both sides of a key. */
+export function findRecordGap(database: Database, key: string): Pick<Gap, "after" | "before"> {
+  const index = getIndex(database.rows, "name", (_, name: string) => [name]);
+  const neighbors = listUncommittedInserts(database);
+  for (const range of [{ to: key, backwards: true }, { from: `${key}\0` }]) {
+    const [nearest] = index.scan(range);
+    if (nearest !== undefined) neighbors.push(nearest.key);
+  }
+  return findGapAround(key, neighbors);
 }
 
 /**
@@ -174,8 +200,9 @@ export function removeInsertedRecords(database: Database, aborted: Transaction):
     aborted.writes.delete(key);
     const lock = locks.rows.get(key);
     const queue = lock?.queue.splice(0) ?? [];
+    reportChange(locks.rows, key);
     if (queue.length + locks.gaps.length === 0) continue;
-    const merged = findGapAround(key, listRecords(database));
+    const merged = findRecordGap(database, key);
     const bordering = locks.gaps.filter(({ after, before }) => after === key || before === key);
     locks.gaps = locks.gaps.filter(({ after, before }) => after !== key && before !== key);
     for (const gap of bordering) {

@@ -196,8 +196,7 @@ export function probeSilentStandbys(
 ): void {
   const { primaryState, disk } = state;
   if (primaryState === undefined) return;
-  const awaitedApplyLsn =
-    primaryState.committing.find(({ level }) => level === "remote_apply")?.lsn ?? 0;
+  const awaitedApplyLsn = primaryState.awaitedLsns.get("remote_apply")?.[0] ?? 0;
   for (const [to, standby] of primaryState.standbys) {
     const { connection, flushed, applied, next, hasResponded } = standby;
     const isBehind = connection === "closed" || flushed < disk.flushed || applied < awaitedApplyLsn;

@@ -1,7 +1,7 @@
 /** Decides which version of a row a transaction sees. */
 
 import { startSsiTracking } from "./conflicts.ts";
-import type { Database, Transaction } from "./database.ts";
+import { type Database, getSnapshot, type Transaction } from "./database.ts";
 import { findPendingWrite } from "./record-locks.ts";
 import { getRowAt, type Row } from "./rows.ts";
 
@@ -14,8 +14,7 @@ export function getVisibleRow(
   const { rows } = database;
   switch (transaction.isolation.reads) {
     case "snapshot":
-      transaction.snapshot ??= database.visibleCommits;
-      return getRowAt(rows, key, transaction.snapshot);
+      return getRowAt(rows, key, getSnapshot(database, transaction));
     case "uncommitted": {
       const pending = findPendingWrite(database, key)?.change;
       return pending === undefined ? rows.get(key) : { ...pending, position: 0 };
@@ -44,7 +43,7 @@ export function getShadowedRow(
  * transactions can commit while this one waits for its first lock.
  */
 export function takeSnapshot(database: Database, transaction: Transaction): void {
-  transaction.snapshot ??= database.visibleCommits;
+  getSnapshot(database, transaction);
   startSsiTracking(database, transaction);
 }
 

@@ -1,5 +1,6 @@
 /** Committed rows, each with the older versions that a snapshot may still need (MVCC). */
 
+import { setEntry } from "../../parts/collections/key-changes.ts";
 import type { Value } from "../../parts/requests/condition.ts";
 import type { Attributes, Get } from "../../parts/requests/operation.ts";
 
@@ -24,6 +25,8 @@ export interface Row {
   readonly attributes: Attributes | undefined;
   /** The previous version, for older snapshots. */
   readonly older: Row | undefined;
+  /** The oldest snapshot in use when `older` was pruned. */
+  readonly prunedFor?: number;
 }
 
 export type Rows = Map<string, Row>;
@@ -54,7 +57,7 @@ export function installRowVersion(
   const older =
     before === undefined || oldest === undefined ? undefined : pruneVersions(before, oldest);
   const created = before?.value === undefined || replaces ? visibleCommits : (before.created ?? 0);
-  rows.set(key, {
+  setEntry(rows, key, {
     value,
     bytes,
     position,
@@ -63,16 +66,18 @@ export function installRowVersion(
     of: rowKey,
     attributes,
     older,
+    ...(oldest !== undefined && { prunedFor: oldest }),
   });
 }
 
 /** Drops the versions that are too old for any snapshot. */
 function pruneVersions(row: Row, oldest: number): Row {
-  if (row.older === undefined) return row;
-  return {
-    ...row,
-    older: row.commitNumber <= oldest ? undefined : pruneVersions(row.older, oldest),
-  };
+  if (row.older === undefined || (row.prunedFor === oldest && row.commitNumber > oldest))
+    return row;
+  const needed = [row];
+  for (let each = row; each.commitNumber > oldest && each.older !== undefined; each = each.older)
+    needed.push(each.older);
+  return needed.reduceRight<Row | undefined>((older, each) => ({ ...each, older }), undefined)!;
 }
 
 /** Returns the row as of a snapshot, or undefined if it did not exist yet. */

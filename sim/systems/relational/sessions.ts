@@ -22,6 +22,7 @@ import {
   publishChanges,
   type Statement,
   type Transaction,
+  updateTransaction,
 } from "./database.ts";
 import { chooseDeadlockVictim, findWaitCycle } from "./deadlocks.ts";
 import type { SqlErrorReason } from "./errors.ts";
@@ -169,7 +170,8 @@ function applyStatementEndBugs(
       effects,
     );
   }
-  if (buggy(state, "a-snapshot-for-each-statement")) transaction.snapshot = undefined;
+  if (buggy(state, "a-snapshot-for-each-statement"))
+    updateTransaction(state.database, transaction, { snapshot: undefined });
 }
 
 /** Commits the transaction, and responds once the commit reaches its commit level. */
@@ -237,7 +239,7 @@ export function resumeWaiters(
     const transaction = state.database.transactions.get(id);
     const waiting = transaction?.waiting;
     if (transaction === undefined || waiting === undefined) continue;
-    transaction.waiting = undefined;
+    updateTransaction(state.database, transaction, { waiting: undefined });
     transaction.locked.push(waiting.key);
     runStatement(state, transaction, waiting.statement, at, effects);
   }
@@ -287,9 +289,10 @@ function waitForLock(
 ): void {
   const { database, setup } = state;
   const { engine, deadlockDetection } = setup.config;
-  transaction.waiting = { statement, key, since: at, isChecked: false };
+  const waiting = { statement, key, since: at, isChecked: false };
+  updateTransaction(database, transaction, { waiting });
   effects.mark("lock-waited-for");
-  scheduleLockWaitCheck(state, transaction.waiting, at, effects);
+  scheduleLockWaitCheck(state, waiting, at, effects);
   if (engine !== "mysql" || !deadlockDetection) return;
   // Abort victims until no deadlock remains, because one wait can close several cycles.
   while (database.transactions.has(transaction.id)) {

@@ -89,6 +89,8 @@ export interface PrimaryState {
   readonly standbys: Map<Address, Standby>;
   /** The commits that are not yet acknowledged, in log order. */
   committing: PendingCommit[];
+  /** The log positions of `committing` by commit level, in ascending order. */
+  readonly awaitedLsns: Map<CommitLevel, number[]>;
   readonly semiSync: SemiSync;
   /** Set if Patroni chooses the synchronous standbys. */
   readonly selection?: StandbySelection;

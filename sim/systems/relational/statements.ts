@@ -13,7 +13,7 @@ import { inKeyOrder } from "../../parts/items/key-range.ts";
 import type { Value } from "../../parts/requests/condition.ts";
 import type { PageItem, TransactWrite } from "../../parts/requests/operation.ts";
 import { trackSsiRead, wholeTableKey } from "./conflicts.ts";
-import type { Database, Transaction } from "./database.ts";
+import { type Database, getSnapshot, type Transaction } from "./database.ts";
 import { getProgress, searchAndLock } from "./locking-search.ts";
 import type { LockMode } from "./locks.ts";
 import type { PredicateUpdate, SqlRequest } from "./messages.ts";
@@ -119,7 +119,7 @@ export function readAll(
     });
     return interruption ?? { kind: "rows", items: [...matches] };
   }
-  if (isolation.reads === "snapshot") transaction.snapshot ??= database.visibleCommits;
+  if (isolation.reads === "snapshot") getSnapshot(database, transaction);
   trackSsiRead(database, transaction, wholeTableKey);
   const items: PageItem[] = [];
   for (const key of listRecords(database).sort(inKeyOrder)) {

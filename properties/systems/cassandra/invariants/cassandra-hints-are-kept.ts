@@ -1,4 +1,5 @@
 import type { Address } from "../../../../sim/kernel/role.ts";
+import { ChangedKeys } from "../../../../sim/parts/collections/key-changes.ts";
 import type {
   CassandraMessage,
   CassandraRecord,
@@ -8,6 +9,7 @@ import { emptyRow } from "../../../../sim/systems/cassandra/rows.ts";
 import type { NodeState } from "../../../../sim/systems/cassandra/state.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
 import type { RoleStep } from "../../../contracts/property.ts";
+import { findViolation } from "../../../history-analysis/rules/expected-write.ts";
 import { getLatestTimestamp } from "../rules/last-write-wins.ts";
 import { getTracker } from "../tracking/cluster-tracker.ts";
 
@@ -20,6 +22,8 @@ interface OwedHint {
   readonly timestamp: number;
   readonly since: number;
 }
+
+const noHints = new Map<number | string, unknown>();
 
 export const cassandraHintsAreKept = defineInvariant({
   name: "cassandra-hints-are-kept",
@@ -35,6 +39,7 @@ export const cassandraHintsAreKept = defineInvariant({
     const tracker = getTracker(world);
     /** The hints that must still be kept, by holder and then by "<target> <ID>". */
     const owedHints = new Map<Address, Map<string, OwedHint>>();
+    const changesByHolder = new Map<Address, Map<Address, ChangedKeys<number | string>>>();
 
     function checkHint({ self, hints, setup }: NodeState, hintId: string): string | undefined {
       const hint = owedHints.get(self)!.get(hintId);
@@ -52,6 +57,18 @@ export const cassandraHintsAreKept = defineInvariant({
       return `${self} dropped its hint for ${key} before ${to} had stored the write with timestamp ${timestamp}`;
     }
 
+    /** A hint that has not changed since its last check is still kept. */
+    function checkAllHints(state: NodeState): string | undefined {
+      const owed = owedHints.get(state.self)!;
+      const changed = new Set<string>();
+      for (const [to, changes] of changesByHolder.get(state.self) ?? []) {
+        for (const id of changes.take(state.hints.get(to) ?? noHints))
+          if (owed.has(`${to} ${id}`)) changed.add(`${to} ${id}`);
+      }
+      count(owed.size - changed.size);
+      return findViolation(changed, (hintId) => checkHint(state, hintId));
+    }
+
     return (step) => {
       const roleStep = tracker.observe(step);
       const { event, actor } = roleStep;
@@ -63,6 +80,10 @@ export const cassandraHintsAreKept = defineInvariant({
         const { to, key, id = key, row } = record;
         const hintId = `${to} ${id}`;
         if (record.kind === "kept") {
+          const byTarget =
+            changesByHolder.get(address) ?? new Map<Address, ChangedKeys<number | string>>();
+          changesByHolder.set(address, byTarget.set(to, byTarget.get(to) ?? new ChangedKeys()));
+          byTarget.get(to)!.add(id);
           const hints = owedHints.get(address)!;
           const timestamp = Math.max(
             getLatestTimestamp(row),
@@ -88,8 +109,7 @@ export const cassandraHintsAreKept = defineInvariant({
             error ??= checkHint(state, `${effect.to} ${effect.message.id}`);
         return error;
       }
-      for (const hintId of owedHints.get(address)!.keys()) error ??= checkHint(state, hintId);
-      return error;
+      return error ?? checkAllHints(state);
     };
   },
 });

@@ -7,7 +7,7 @@ import {
   isSameContent,
 } from "../../../history-analysis/rules/expected-write.ts";
 import { formatOpTime } from "../entry-times.ts";
-import { type OplogTree, trackOplogs } from "../oplog-tree.ts";
+import { trackOplogs } from "../oplog-tree.ts";
 
 /**
  * Checks each member as it changes, because a later write or a restart can repair a wrong document.
@@ -45,7 +45,7 @@ export const mongodbDocumentsMatchOplog = defineInvariant({
       if (before === applied && !isReloaded) return undefined;
       lastCompared.set(address, applied);
       const isIncremental = !isReloaded && tree.contains(applied, before);
-      const keys = isIncremental ? listChangedKeys(tree, before, applied) : tree.keys();
+      const keys = isIncremental ? tree.listChangedKeys(before, applied) : tree.keys();
       return findViolation(keys, (key) => {
         count();
         const actual = documents.get(key)?.at(-1);
@@ -56,11 +56,3 @@ export const mongodbDocumentsMatchOplog = defineInvariant({
     };
   },
 });
-
-function listChangedKeys(tree: OplogTree, after: number, upTo: number): readonly string[] {
-  const keys: string[] = [];
-  for (let at = upTo; at > after; at = tree.previous(at)) {
-    for (const { key } of tree.entryAt(at)?.changes ?? []) keys.push(key);
-  }
-  return keys;
-}

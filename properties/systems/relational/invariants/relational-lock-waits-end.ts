@@ -1,11 +1,13 @@
+import type { Address } from "../../../../sim/kernel/role.ts";
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import type { Database } from "../../../../sim/systems/relational/database.ts";
 import { server } from "../../../../sim/systems/relational/server.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
+import { LockChanges } from "../lock-changes.ts";
 
 /**
  * Checks the locks only on timer events. That is enough, because a leaked lock, a missed wakeup and
- * an undetected deadlock all persist.
+ * an undetected deadlock all persist. Only the changed locks are examined, until they show a problem.
  */
 export const relationalLockWaitsEnd = defineInvariant({
   name: "relational-lock-waits-end",
@@ -20,16 +22,29 @@ export const relationalLockWaitsEnd = defineInvariant({
   subscriptions: [subscribe(server, { events: ["timer"] })],
   skipIfNothingChecked: true,
   createCheck({ count }) {
+    const changesByServer = new Map<Address, LockChanges>();
     return ({ actor, event }) => {
       const { database, setup } = actor.state;
       const { locks, transactions } = database;
-      if (event?.kind !== "timer" || locks.rows.size + locks.gaps.length + transactions.size === 0)
-        return undefined;
+      if (event?.kind !== "timer") return undefined;
+      const changes = changesByServer.get(actor.address) ?? new LockChanges();
+      changesByServer.set(actor.address, changes);
+      const { waiters, isInconsistent } = changes.take(database);
+      if (locks.rows.size + locks.gaps.length + transactions.size === 0) return undefined;
       count();
-      const { deadlockDetection, engine } = setup.config;
+      const detector = setup.config.deadlockDetection ? setup.config.engine : undefined;
+      const isSound =
+        !isInconsistent &&
+        locks.gaps.every(({ transaction }) => transactions.has(transaction)) &&
+        findEndlessWait(database, detector, waiters, (id) => changes.isQueued(id)) === undefined;
+      if (isSound) return undefined;
+      // The next check starts again from the whole table.
+      changesByServer.delete(actor.address);
+      const isQueued = (id: number, key: string): boolean =>
+        locks.rows.get(key)?.queue.some(({ transaction }) => transaction === id) === true;
       const problem =
         findLeakedLock(database) ??
-        findEndlessWait(database, deadlockDetection ? engine : undefined);
+        findEndlessWait(database, detector, transactions.keys(), isQueued);
       return problem && `on ${actor.address}, ${problem}`;
     };
   },
@@ -45,25 +60,30 @@ function findLeakedLock({ locks, transactions }: Database): string | undefined {
 
 /**
  * Reports a transaction that waits without a blocker, or a deadlock that detection missed.
+ * It examines the `suspects` and the transactions that block them, directly or indirectly.
  * `detector` is the engine name, or undefined if deadlock detection is off.
  */
 function findEndlessWait(
   { locks, transactions }: Database,
   detector: string | undefined,
+  suspects: Iterable<number>,
+  isQueued: (id: number, key: string) => boolean,
 ): string | undefined {
   /** The waiting transactions that have run deadlock detection, and the holders that block them. */
   const blockers = new Map<number, readonly number[]>();
-  for (const { id, waiting } of transactions.values()) {
+  // An insert can wait, outside the row's queue, for the transaction that wrote the row.
+  const awaitingWriter = new Set(
+    locks.inserts.flatMap(({ transaction, writer }) => (writer === undefined ? [] : transaction)),
+  );
+  const examined = new Set(suspects);
+  for (const id of examined) {
+    const waiting = transactions.get(id)?.waiting;
     if (waiting === undefined) continue;
     const { key, isChecked } = waiting;
     const lock = locks.rows.get(key);
-    const claim = lock?.queue.find(({ transaction }) => transaction === id);
-    // An insert can wait, outside the row's queue, for the transaction that wrote the row.
-    const awaitsWriter = locks.inserts.some(
-      ({ transaction, writer }) => transaction === id && writer !== undefined,
-    );
+    const hasClaim = isQueued(id, key);
     const holders =
-      claim || awaitsWriter
+      hasClaim || awaitingWriter.has(id)
         ? (lock?.holders ?? [])
         : locks.gaps.filter(
             ({ after, before }) =>
@@ -72,7 +92,8 @@ function findEndlessWait(
     const otherHolders = holders
       .map(({ transaction }) => transaction)
       .filter((each) => each !== id);
-    const isFirstInQueue = claim === undefined || claim === lock!.queue[0];
+    for (const each of otherHolders) examined.add(each);
+    const isFirstInQueue = !hasClaim || lock!.queue[0]!.transaction === id;
     if (otherHolders.length === 0 && isFirstInQueue)
       return `transaction r${id} waits for ${key}, which no other transaction has locked`;
     if (detector === "mysql" || (detector !== undefined && isChecked))

@@ -9,6 +9,7 @@ import type { Hop } from "../../../../properties/results/request-paths.ts";
 import type { Operation } from "../../../../sim/client/history.ts";
 import type { System } from "../../../../sim/kernel/system.ts";
 import { isEventCode, type Trace, traceCodes } from "../../../../sim/kernel/trace/trace.ts";
+import { RecentMap } from "../../../../sim/parts/collections/recent-map.ts";
 import type { MessageTags } from "./message-tags.ts";
 
 /** Replication can cause messages without end, so events without an ID are followed only this far. */
@@ -62,6 +63,11 @@ const hopKinds: Readonly<Record<number, Hop["kind"]>> = {
 };
 
 export class PathTracer {
+  /** The waits in one queue share their chain of causes, so each part of it is searched only once. */
+  private readonly searchedChains = new RecentMap<
+    number,
+    { readonly until: number; readonly longestHop: number }
+  >(1 << 12);
   /** In the order of the attempts. The attempts of a batch share its path. */
   readonly paths: readonly Path[];
   /** The messages that `isListed` has chosen, whether or not they are on a path. */
@@ -218,12 +224,19 @@ export class PathTracer {
   /** Finds a fault that held, for most of a wait, one of the messages that led to its end. */
   private findAwaitedFault(last: number, start: number, end: number): number {
     const { times, codes, causes, mask } = this.recent;
-    for (let event = last; hopKinds[codes[event & mask]!]; event = causes[event & mask]!) {
+    let [event, longestHop] = [last, 0];
+    while (hopKinds[codes[event & mask]!]) {
       const [arrival, cause] = [times[event & mask]!, causes[event & mask]!];
       if (2 * arrival < start + end || !this.isRecent(cause)) break;
-      if (2 * (arrival - times[cause & mask]!) > end - start)
-        return this.run.tags?.readFault(event) ?? -1;
+      const hop = arrival - times[cause & mask]!;
+      if (2 * hop > end - start) return this.run.tags?.readFault(event) ?? -1;
+      const searched = this.searchedChains.get(event);
+      const canSkip = searched !== undefined && 2 * searched.longestHop <= end - start;
+      longestHop = Math.max(longestHop, canSkip ? searched.longestHop : hop);
+      event = canSkip ? searched.until : cause;
+      if (!this.isRecent(event)) break;
     }
+    if (event !== last) this.searchedChains.set(last, { until: event, longestHop });
     return -1;
   }
 }

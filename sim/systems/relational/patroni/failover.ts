@@ -184,6 +184,7 @@ export function promote(state: ServerState, at: LocalTime, effects: ServerEffect
     granted: new Map(),
     standbys,
     committing: [],
+    awaitedLsns: new Map(),
     semiSync: { isOff: false, awaited: [] },
     ...(hasSyncKey(state.setup.config) && { selection: createStandbySelection(state) }),
   };
@@ -236,10 +237,11 @@ export function demote(state: ServerState, effects: ServerEffects): void {
     const { client, request } = waiting.statement;
     effects.send(client, { kind: "rejected", request: request.request, reason: "no-primary" });
   }
-  const { locks, tracked, transactions } = createDatabase();
+  const { accesses, locks, tracked, transactions } = createDatabase();
   database.transactions = transactions;
   database.locks = locks;
   database.tracked = tracked;
+  database.accesses = accesses;
   state.primaryState = undefined;
   state.source = undefined;
   cancelScans(state, Number.POSITIVE_INFINITY, effects);

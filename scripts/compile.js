@@ -90,7 +90,7 @@ export async function compile() {
  * @param {URL} url
  * @param {string} text
  */
-function writeAtomically(url, text) {
+export function writeAtomically(url, text) {
   const file = fileURLToPath(url);
   const temporary = `${file}.${randomUUID()}`;
   mkdirSync(dirname(file), { recursive: true });

@@ -3,8 +3,8 @@
  * missing, and it lets many test files share one worker.
  */
 
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import ava from "ava";
+import { appendFileSync, existsSync, readFileSync } from "node:fs";
+import ava, { registerCompletionHandler } from "ava";
 import { root, toCompiledUrl } from "./paths.js";
 import { isAvailable } from "./requirements.js";
 import { assignTiers, isSelected, listRequirements, readTimes } from "./test-tiers.js";
@@ -16,6 +16,8 @@ import { assignTiers, isSelected, listRequirements, readTimes } from "./test-tie
 
 /** @type {BatchFile | undefined} the file that a batch is currently importing */
 let loading;
+/** @type {(entry: import("./batch-log.js").LogEntry) => void} */
+let log;
 
 // Some tests replace the global clocks.
 const readMilliseconds = performance.now.bind(performance);
@@ -33,7 +35,7 @@ const readSeconds = () =>
  * @returns {Declare}
  */
 const wrapTest =
-  (alone, inBatch) =>
+  (alone, inBatch, shouldPass = true) =>
   (title, body, ...rest) => {
     const canRun = () => listRequirements(title).every(isAvailable);
     if (loading === undefined) return (canRun() ? alone : ava.skip)(title, body, ...rest);
@@ -41,10 +43,11 @@ const wrapTest =
     const result = { path: loading.path, title, seconds: 0, outcome: "not run" };
     /** @type {Implementation} */
     const timed = (t, ...args) => {
+      log({ started: t.title });
       const started = readSeconds();
       t.teardown(() => {
         result.seconds = readSeconds() - started;
-        result.outcome = t.passed ? "passed" : "failed";
+        result.outcome = t.passed === shouldPass ? "passed" : "failed";
       });
       return body(t, ...args);
     };
@@ -79,15 +82,26 @@ const wrapModifier =
 const wrapHook =
   (declare) =>
   (...args) => {
-    if (loading === undefined) declare(...args);
-    else loading.hooks.push(() => declare(...args));
+    if (loading === undefined) return declare(...args);
+    const { path } = loading;
+    const body = /** @type {Implementation} */ (args.at(-1));
+    loading.hooks.push(() =>
+      declare(path, async (t) => {
+        try {
+          await body(t);
+        } catch (error) {
+          log({ brokenFile: path });
+          throw error;
+        }
+      }),
+    );
   };
 
 // beforeEach and afterEach are left out: in a batch they would apply to other files' tests.
 export default Object.assign(wrapTest(ava, ava.serial), {
   serial: wrapTest(ava.serial, ava.serial),
   skip: wrapModifier("skip"),
-  failing: wrapTest(ava.failing, ava.serial.failing),
+  failing: wrapTest(ava.failing, ava.serial.failing, false),
   only: wrapModifier("only"),
   before: wrapHook(ava.before),
   after: Object.assign(wrapHook(ava.after), { always: wrapHook(ava.after.always) }),
@@ -99,21 +113,24 @@ export default Object.assign(wrapTest(ava, ava.serial), {
  *
  * @param {readonly string[]} paths relative to the repository root
  * @param {string} selection a tier, "long" or "all"
- * @param {string} resultFile receives a result for every test of the files that loaded
+ * @param {string} logFile see batch-log.js
  */
-export async function declareBatch(paths, selection, resultFile) {
+export async function declareBatch(paths, selection, logFile) {
+  log = (entry) => appendFileSync(logFile, `${JSON.stringify(entry)}\n`);
   /** @type {BatchFile[]} */
   const files = [];
   /** @type {Map<string, unknown>} */
   const errors = new Map();
   for (const path of paths) {
     loading = { path, tests: [], hooks: [] };
+    log({ started: path });
     try {
       await import(toCompiledUrl(new URL(path, root).href));
       if (loading.tests.length === 0) throw new Error("the file declares no test");
       files.push(loading);
     } catch (error) {
       errors.set(path, error);
+      log({ brokenFile: path });
     }
   }
   loading = undefined;
@@ -125,7 +142,9 @@ export async function declareBatch(paths, selection, resultFile) {
   });
   for (const declare of files.flatMap(({ hooks }) => hooks)) declare();
   for (const { result, declare } of tests) if (isSelected(findTier(result), selection)) declare();
-  ava.after.always(() =>
-    writeFileSync(resultFile, JSON.stringify(tests.map(({ result }) => result))),
-  );
+  ava.after.always(() => log({ results: tests.map(({ result }) => result) }));
+  // ava skips this after an uncaught exception or an unhandled rejection, and exits with 1.
+  registerCompletionHandler(() => {
+    process.once("exit", (code) => log({ hasEndedNormally: code === 0 }));
+  });
 }

@@ -34,8 +34,9 @@ const paths =
 
 const times = readTimes();
 const findTier = assignTiers(times);
+const selectedRows = times.filter((row) => isSelected(findTier(row), selection));
 const files = paths.flatMap((path) => {
-  const rows = times.filter((row) => row.path === path && isSelected(findTier(row), selection));
+  const rows = selectedRows.filter((row) => row.path === path);
   const isNeeded = rows.length > 0 || isSelected("quick", selection);
   return isNeeded ? { path, seconds: secondsPerFile + sumSeconds(rows) } : [];
 });
@@ -64,6 +65,7 @@ for (const line of summary) console.error(line);
 function run(selected, avaFlags) {
   const finished = runTestFiles(selected, selection, avaFlags);
   results.push(...finished.results);
+  summary.push(...finished.problems.map((problem) => `FAILED   ${problem}`));
   if (!finished.hasPassed) process.exitCode = 1;
   return finished;
 }
@@ -81,15 +83,17 @@ function runShards() {
     );
   const progress = openProgress();
   for (const shard of chosen.length > 0 ? chosen : shards) {
-    const pending = progress.listPending(shard.files);
+    const pending = progress.listPending(shard.files, selectedRows);
+    const isPartial = pending.length > 0 && pending.length < shard.files.length;
+    const remaining = isPartial ? `, ${pending.length} of ${shard.files.length} files left` : "";
     if (pending.length === 0 || flags.includes("--list")) {
-      console.log(`${pending.length === 0 ? "passed " : "pending"}  ${shard.name}`);
+      console.log(`${pending.length === 0 ? "passed " : "pending"}  ${shard.name}${remaining}`);
       continue;
     }
-    console.log(`running  ${shard.name}`);
+    console.log(`running  ${shard.name}${remaining}`);
     const started = performance.now();
     const finished = run(pending, []);
-    if (finished.hasPassed) progress.add(finished.results);
+    progress.add(finished.reliableResults);
     const seconds = Math.round((performance.now() - started) / 1_000);
     summary.push(`${finished.hasPassed ? "passed" : "FAILED"}   ${shard.name} (${seconds} s)`);
   }

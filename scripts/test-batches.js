@@ -4,15 +4,15 @@
  */
 
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { readBatchLog } from "./batch-log.js";
 import { output, root } from "./paths.js";
 import { sumSeconds } from "./test-tiers.js";
 
 /** @typedef {{ path: string, seconds: number }} TestFile */
-/** @typedef {import("./test-tiers.js").TestResult} TestResult */
 
 /**
  * Files share a worker only if their first match is the same. quorate/aws/register permanently
@@ -67,43 +67,55 @@ export function runTestFiles(files, selection, flags) {
     .flatMap((group) => splitByTime(group, batchSeconds))
     // A free worker takes the next batch, so this order lets the cores finish together.
     .sort((a, b) => sumSeconds(b) - sumSeconds(a));
-  const runs = [batches, splitByTime(deferred, batchSeconds)]
+  const reports = [batches, splitByTime(deferred, batchSeconds)]
     .filter(({ length }) => length > 0)
-    .map((each) => runBatches(each, selection, args));
+    .flatMap((each) => runBatches(each, selection, args));
   return {
-    hasPassed: runs.every(({ hasPassed }) => hasPassed),
-    results: runs.flatMap(({ results }) => results),
+    hasPassed: !reports.some(hasFailed),
+    results: reports.flatMap(({ results }) => results),
+    reliableResults: reports.flatMap(({ reliableResults }) => reliableResults),
+    problems: reports.flatMap(({ problems }) => problems),
   };
 }
+
+/** @param {ReturnType<typeof readBatchLog>} report */
+const hasFailed = ({ problems, results }) =>
+  problems.length > 0 || results.some(({ outcome }) => outcome === "failed");
 
 /**
  * @param {readonly TestFile[][]} batches
  * @param {string} selection
  * @param {readonly string[]} flags
- * @returns {{ hasPassed: boolean, results: TestResult[] }}
+ * @returns {ReturnType<typeof readBatchLog>[]}
  */
 function runBatches(batches, selection, flags) {
   mkdirSync(output, { recursive: true });
   const folder = mkdtempSync(fileURLToPath(new URL("batches-", output)));
-  const resultFiles = batches.map((files, index) => {
+  const logs = batches.map((files, index) => {
     const name = join(folder, `batch-${index + 1}`);
-    const args = [files.map(({ path }) => path), selection, `${name}.json`];
+    const paths = files.map(({ path }) => path);
+    const args = [paths, selection, `${name}.log`];
     writeFileSync(
       `${name}.js`,
       `import { declareBatch } from "../../scripts/declare-tests.js";\n` +
         `await declareBatch(...${JSON.stringify(args)});\n`,
     );
-    return `${name}.json`;
+    return { paths, file: `${name}.log` };
   });
   const ava = "node_modules/ava/entrypoints/cli.mjs";
-  const { status } = spawnSync(process.execPath, [ava, ...flags], {
+  const { status, signal, error } = spawnSync(process.execPath, [ava, ...flags], {
     cwd: root,
     stdio: "inherit",
     env: { ...process.env, TEST_BATCHES: basename(folder) },
   });
-  const results = resultFiles
-    .filter(existsSync)
-    .flatMap((file) => JSON.parse(readFileSync(file, "utf8")));
+  const reports = logs.map(({ file, paths }) => readBatchLog(file, paths));
   rmSync(folder, { recursive: true });
-  return { hasPassed: status === 0, results };
+  const isExplained = reports.some(hasFailed);
+  if (status === 0 || (status === 1 && isExplained)) return reports;
+  // The workers are threads of ava's process, so nothing is printed if that is killed.
+  const problem = `ava ended with ${error?.message ?? signal ?? `exit code ${status}`}`;
+  return [
+    ...reports.map((report) => (isExplained ? report : { ...report, reliableResults: [] })),
+    { results: [], reliableResults: [], problems: [problem] },
+  ];
 }

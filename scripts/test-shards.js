@@ -2,12 +2,13 @@
 
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { existsSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { output, root } from "./paths.js";
+import { writeAtomically } from "./compile.js";
+import { output, root, sourceFolders } from "./paths.js";
 import { splitByTime } from "./test-batches.js";
-import { sumSeconds } from "./test-tiers.js";
+import { sumSeconds, toTestId } from "./test-tiers.js";
 
 /** @typedef {import("./test-batches.js").TestFile} TestFile */
 
@@ -22,25 +23,46 @@ export const listShards = (selected) =>
     return { files, name: `shard ${index + 1} of ${length} (about ${minutes} min): ${range}` };
   });
 
-/** Any edit of the work tree discards the progress, because tests also read docs and data. */
+/**
+ * An edit of a test file discards only that file's pass. Any other edit discards all passes, because
+ * tests also read docs and data. A recorded time matters only if it moves a test into the tier.
+ */
 export function openProgress(
   folder = fileURLToPath(root),
   file = new URL("full-tier.json", output),
 ) {
-  const source = hashWorkTree(folder);
-  const stored = existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : {};
-  /** @type {string[]} */
-  const passed = stored.source === source ? stored.passed : [];
+  const opened = hashWorkTree(folder);
+  /** @param {{ path: string, title: string }} test */
+  const toKey = (test, { testFiles } = opened) => `${testFiles.get(test.path)} ${toTestId(test)}`;
+  /** @returns {Set<string>} */
+  const readPasses = () => {
+    const stored = existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : {};
+    return new Set(stored.source === opened.source ? stored.passed : []);
+  };
   return {
-    listPending: (/** @type {readonly TestFile[]} */ files) =>
-      files.filter(({ path }) => !passed.includes(path)),
-    /** A file counts only if none of its tests was skipped. */
+    /**
+     * @param {readonly TestFile[]} files
+     * @param {readonly { path: string, title: string }[]} tests all tests of the tier
+     */
+    listPending(files, tests) {
+      const passes = readPasses();
+      const pending = tests.filter((test) => !passes.has(toKey(test))).map(({ path }) => path);
+      return files.filter(({ path }) => pending.includes(path));
+    },
+    /** A file counts only if none of its tests failed or was skipped, and it was not edited meanwhile. */
     add(/** @type {readonly import("./test-tiers.js").TestResult[]} */ results) {
-      if (hashWorkTree(folder) !== source) return;
-      const paths = new Set(results.map(({ path }) => path));
-      for (const { path, outcome } of results) if (outcome === "skipped") paths.delete(path);
-      passed.push(...paths);
-      writeFileSync(file, JSON.stringify({ source, passed }));
+      const current = hashWorkTree(folder);
+      if (current.source !== opened.source) return;
+      const selected = results.filter(({ outcome }) => outcome !== "not run");
+      const excluded = selected
+        .filter((test) => test.outcome !== "passed" || toKey(test) !== toKey(test, current))
+        .map(({ path }) => path);
+      const passes = readPasses();
+      for (const test of selected) {
+        if (excluded.includes(test.path)) passes.delete(toKey(test));
+        else passes.add(toKey(test));
+      }
+      writeAtomically(file, JSON.stringify({ source: opened.source, passed: [...passes] }));
     },
   };
 }
@@ -49,11 +71,15 @@ export function openProgress(
 function hashWorkTree(folder) {
   const args = ["ls-files", "-z", "--cached", "--others", "--exclude-standard"];
   const paths = execFileSync("git", args, { cwd: folder, encoding: "utf8" }).split("\0");
-  const hash = createHash("sha256").update(process.env.PROPERTY_SEED ?? "");
+  const source = createHash("sha256").update(process.env.PROPERTY_SEED ?? "");
+  /** @type {Map<string, string>} */
+  const testFiles = new Map();
   for (const path of paths.sort()) {
     const file = join(folder, path);
-    if (statSync(file, { throwIfNoEntry: false })?.isFile())
-      hash.update(path).update(readFileSync(file));
+    if (!statSync(file, { throwIfNoEntry: false })?.isFile()) continue;
+    if (path.endsWith(".test.ts") && sourceFolders.some((name) => path.startsWith(`${name}/`)))
+      testFiles.set(path, createHash("sha256").update(readFileSync(file)).digest("hex"));
+    else if (path !== "scripts/test-times.tsv") source.update(path).update(readFileSync(file));
   }
-  return hash.digest("hex");
+  return { source: source.digest("hex"), testFiles };
 }

@@ -1,9 +1,9 @@
 import { execFileSync, spawnSync } from "node:child_process";
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
-import test from "ava";
+import test, { type ExecutionContext } from "ava";
 import fc from "fast-check";
 import { listSources } from "./compile.js";
 import { root } from "./paths.js";
@@ -93,21 +93,53 @@ test("every file is in exactly one shard, which exceeds ten minutes by less than
   );
 });
 
-test("the full tier resumes after the files that passed, unless the source changed [needs git] [check]", (t) => {
+function createWorkTree(t: ExecutionContext) {
   const folder = mkdtempSync(join(tmpdir(), "quorate-"));
   t.teardown(() => rmSync(folder, { recursive: true }));
   execFileSync("git", ["init", "--quiet", folder]);
+  const edit = (path: string) => {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    appendFileSync(join(folder, path), "x");
+  };
+  const [a, b] = [row("x", 1, "passed", "sim/a.test.ts"), row("x", 1, "passed", "sim/b.test.ts")];
+  for (const { path } of [a, b]) edit(path);
   const open = () => openProgress(folder, pathToFileURL(join(folder, ".git/progress.json")));
-  const files = ["a", "b", "c"].map((path) => ({ path, seconds: 1 }));
-  open().add([row("x"), row("x", 1, "passed", "b"), row("y", 0, "skipped", "b")]);
-  t.deepEqual(open().listPending(files), files.slice(1));
+  const listPending = (...more: TestResult[]) => open().listPending([a, b], [a, b, ...more]);
+  return { a, b, folder, edit, open, listPending };
+}
 
+test("the full tier resumes after the files that passed, unless the source changed [needs git] [check]", (t) => {
+  const { a, b, folder, edit, open, listPending } = createWorkTree(t);
+  for (const outcome of ["skipped", "failed"] as const) {
+    open().add([a, b, row("y", 0, outcome, b.path)]);
+    t.deepEqual(listPending(), [b]);
+  }
+  open().add([row("x", 0, "not run", b.path)]);
+  t.deepEqual(listPending(), [b]);
+
+  for (const path of ["sim/a.ts", "sim/a.test-helper.ts", "docs/a.md", "docs/a.test.ts"]) {
+    const running = open();
+    edit(path);
+    t.deepEqual(listPending(), [a, b]);
+    running.add([b]);
+    rmSync(join(folder, path));
+    t.deepEqual(listPending(), [b]);
+  }
+});
+
+test("an edited test or time leaves the passes of other files [needs git] [check]", (t) => {
+  const { a, b, edit, open, listPending } = createWorkTree(t);
+  const ofOtherTier = row("y", 0, "not run", b.path);
   const running = open();
-  writeFileSync(join(folder, "new.ts"), "");
-  t.deepEqual(open().listPending(files), files);
-  running.add([row("x", 1, "passed", "c")]);
-  rmSync(join(folder, "new.ts"));
-  t.deepEqual(open().listPending(files), files.slice(1));
+  edit(a.path);
+  running.add([a, b, ofOtherTier]);
+  t.deepEqual(listPending(), [a]);
+  open().add([a]);
+  edit("scripts/test-times.tsv");
+  t.deepEqual(listPending(), []);
+  t.deepEqual(listPending(ofOtherTier), [b], "a new time has moved a test into the tier");
+  edit(a.path);
+  t.deepEqual(listPending(), [a]);
 });
 
 test("a selection that would run nothing is rejected", (t) => {

@@ -40,10 +40,18 @@ function runCompiler(t: ExecutionContext, configFile: string, config: object): v
   t.is(status, 0, stdout);
 }
 
-/** Creates a project that has the package's declarations and these files, and compiles it. */
-function compileProject(t: ExecutionContext, files: Readonly<Record<string, string>>) {
+const typeRoots = [join(root, "node_modules/@types")];
+let sharedFolder: string | undefined;
+
+test.after.always(() => {
+  if (sharedFolder !== undefined) rmSync(sharedFolder, { recursive: true });
+});
+
+/** Returns a folder that has the package's declarations, which are emitted only once. */
+function installDeclarations(t: ExecutionContext): string {
+  if (sharedFolder !== undefined) return sharedFolder;
   const directory = mkdtempSync(join(tmpdir(), "quorate-types-"));
-  t.teardown(() => rmSync(directory, { recursive: true, force: true }));
+  sharedFolder = directory;
   const installed = join(directory, "node_modules/quorate");
   mkdirSync(installed, { recursive: true });
   copyFileSync(join(root, "package.json"), join(installed, "package.json"));
@@ -56,7 +64,6 @@ function compileProject(t: ExecutionContext, files: Readonly<Record<string, stri
   const manifest = JSON.parse(readFileSync(join(copy, "package.json"), "utf8"));
   writeFileSync(join(copy, "package.json"), JSON.stringify({ ...manifest, version: "4.99.0" }));
   symlinkSync(join(root, "node_modules/pure-rand"), join(directory, "node_modules/pure-rand"));
-  const typeRoots = [join(root, "node_modules/@types")];
   runCompiler(t, join(directory, "build.json"), {
     extends: join(root, "tsconfig.build.json"),
     compilerOptions: {
@@ -69,6 +76,13 @@ function compileProject(t: ExecutionContext, files: Readonly<Record<string, stri
     },
     include: entryPoints.map((name) => join(root, `api/${name}.ts`)),
   });
+  return directory;
+}
+
+/** Creates a project that has the package's declarations and these files, and compiles it. */
+function compileProject(t: ExecutionContext, files: Readonly<Record<string, string>>) {
+  const directory = mkdtempSync(join(installDeclarations(t), "project-"));
+  const installed = join(directory, "../node_modules/quorate");
   for (const [name, text] of Object.entries({ ...files, "package.json": '{ "type": "module" }' }))
     writeFileSync(join(directory, name), text);
   const declarations = entryPoints.map((name) => join(installed, `dist/api/${name}.d.ts`));

@@ -14,14 +14,20 @@ import {
   assignTiers,
   findMismatches,
   isSelected,
+  listSlowerTests,
   readTimes,
   sumSeconds,
   updateTimes,
   writeTimes,
 } from "./test-tiers.js";
 
-/** The mean time to load a file and run its quick tests. */
-const secondsPerFile = 0.2;
+/**
+ * Returns the mean time to load a file of this folder and run its quick tests.
+ *
+ * @param {string} path
+ */
+const estimateQuickSeconds = (path) =>
+  path.startsWith("scenarios/") ? 0.4 : /^(cli|aws)\//.test(path) ? 0.25 : 0.07;
 
 const [selection = "", ...args] = process.argv.slice(2);
 if (!["quick", "check", "full", "long", "all"].includes(selection))
@@ -38,7 +44,7 @@ const selectedRows = times.filter((row) => isSelected(findTier(row), selection))
 const files = paths.flatMap((path) => {
   const rows = selectedRows.filter((row) => row.path === path);
   const isNeeded = rows.length > 0 || isSelected("quick", selection);
-  return isNeeded ? { path, seconds: secondsPerFile + sumSeconds(rows) } : [];
+  return isNeeded ? { path, seconds: estimateQuickSeconds(path) + sumSeconds(rows) } : [];
 });
 if (files.length === 0) reject(`the ${selection} tier has no test in ${prefixes.join(", ")}`);
 
@@ -101,9 +107,9 @@ function runShards() {
 
 function checkTable() {
   const { unassigned, outdated } = findMismatches(times, results, testFiles);
-  const slow = results.filter((test) => test.seconds > 3 && findTier(test) === "quick");
+  const slow = listSlowerTests(times, results);
   for (const [problem, tests] of /** @type {const} */ ([
-    ["slow     not yet measured", slow],
+    ["slow     over its recorded time", slow],
     ["FAILED   in no tier", unassigned],
     ["FAILED   in test-times.tsv, but not declared", outdated],
   ]))
@@ -114,7 +120,10 @@ function checkTable() {
   );
   const hasFailed = unassigned.length + outdated.length > 0;
   // A quick test can look fast among all tests, if it reuses the result of a slow one.
-  const command = hasFailed ? "npm run test:all" : "npm test";
+  const command =
+    !hasFailed && slow.every((test) => findTier(test) === "quick")
+      ? "npm test"
+      : "npm run test:all";
   if (affected.length > 0)
     summary.push(`Update the table: ${command} -- --record ${[...new Set(affected)].join(" ")}`);
   if (hasFailed) process.exitCode = 1;

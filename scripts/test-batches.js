@@ -27,6 +27,8 @@ const realTimeFiles = [
   "scenarios/validation/mongodb/real-replica-set.test.ts",
 ];
 
+const minBatchSeconds = 20;
+
 /**
  * Splits files into parts of about equal time. Neighbors stay together, as they run the same code.
  *
@@ -46,6 +48,30 @@ export function splitByTime(files, maxMeanSeconds) {
 }
 
 /**
+ * A free worker takes the next batch. Long batches come first and the last ones are halved, so that
+ * the cores finish together even if the recorded times are inexact.
+ *
+ * @param {readonly TestFile[]} files
+ * @param {number} batchSeconds
+ * @param {number} workers
+ */
+export function planBatches(files, batchSeconds, workers) {
+  const sort = (/** @type {TestFile[][]} */ batches) =>
+    batches.sort((a, b) => sumSeconds(b) - sumSeconds(a));
+  const groups = isolatedGroups.map((group) =>
+    files.filter(({ path }) => isolatedGroups.find((each) => each.test(path)) === group),
+  );
+  let remaining = sumSeconds(files);
+  return sort(
+    sort(groups.flatMap((group) => splitByTime(group, batchSeconds))).flatMap((batch, index) => {
+      remaining -= sumSeconds(batch);
+      const isLate = index >= workers && remaining < batchSeconds;
+      return isLate ? splitByTime(batch, Math.max(batchSeconds / 2, minBatchSeconds)) : [batch];
+    }),
+  );
+}
+
+/**
  * @param {readonly TestFile[]} files
  * @param {string} selection a tier, "long" or "all"
  * @param {readonly string[]} flags for ava
@@ -59,15 +85,8 @@ export function runTestFiles(files, selection, flags) {
   const isOneRun = selection === "quick" || hasFlag(/^(-m|--match|-t|--tap)\b/);
   const deferred = files.filter(({ path }) => !isOneRun && realTimeFiles.includes(path));
   const others = files.filter((file) => !deferred.includes(file));
-  const batchSeconds = Math.min(Math.max(sumSeconds(files) / workers, 20), 150);
-  const batches = isolatedGroups
-    .map((group) =>
-      others.filter(({ path }) => isolatedGroups.find((each) => each.test(path)) === group),
-    )
-    .flatMap((group) => splitByTime(group, batchSeconds))
-    // A free worker takes the next batch, so this order lets the cores finish together.
-    .sort((a, b) => sumSeconds(b) - sumSeconds(a));
-  const reports = [batches, splitByTime(deferred, batchSeconds)]
+  const batchSeconds = Math.min(Math.max(sumSeconds(files) / workers, minBatchSeconds), 150);
+  const reports = [planBatches(others, batchSeconds, workers), splitByTime(deferred, batchSeconds)]
     .filter(({ length }) => length > 0)
     .flatMap((each) => runBatches(each, selection, args));
   return {

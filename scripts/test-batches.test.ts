@@ -4,7 +4,18 @@ import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { root } from "./paths.js";
-import type { runTestFiles } from "./test-batches.js";
+import { planBatches, type runTestFiles } from "./test-batches.js";
+import { sumSeconds } from "./test-tiers.js";
+
+test("long batches start first, and the last ones are short", (t) => {
+  const files = [...Array(30).fill(10), 200].map((seconds, index) => ({
+    path: `${index}`,
+    seconds,
+  }));
+  const batches = planBatches(files, 100, 2);
+  t.deepEqual(batches.map(sumSeconds), [200, 100, 100, 50, 50]);
+  t.is(new Set(batches.flat()).size, files.length);
+});
 
 /** Runs a passing file in one batch, and then another passing file and this code in a second. */
 function runBatches(t: ExecutionContext, code: string, ...flags: string[]) {

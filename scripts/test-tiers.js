@@ -9,7 +9,18 @@ import { readFileSync, writeFileSync } from "node:fs";
 /** The table omits faster tests, so a new test is quick until it has been measured. */
 const maxQuickSeconds = 0.2;
 /** The total time of the check's tests that are not quick. */
-const checkBudgetSeconds = 700;
+const checkBudgetSeconds = 900;
+/** The tests of the API, the README, the tutorial and the topics, which ordinary changes break. */
+export const checkedPrefixes = [
+  "api/",
+  "cli/examples.test.ts",
+  "cli/readme.test.ts",
+  "cli/tutorial.test.ts",
+  "cli/commands/compare/one-verdict.test.ts",
+  "cli/commands/run/overview-setup.test.ts",
+  "cli/commands/run/plain-cells.test.ts",
+  "cli/commands/run/topic",
+];
 const table = new URL("test-times.tsv", import.meta.url);
 
 /** @param {string} title */
@@ -49,18 +60,23 @@ export function writeTimes(times) {
   );
 }
 
+/** @param {TestTime} test */
+const isRequired = ({ path, title }) =>
+  title.includes("[check]") ||
+  (!hasRequirements(title) && checkedPrefixes.some((prefix) => path.startsWith(prefix)));
+
 /**
- * The check has the tests tagged `[check]`, and then the cheapest ones that need only Node.
+ * The check has the required tests, and then the cheapest ones that need only Node.
  *
  * @param {readonly TestTime[]} times
  * @returns {(test: { path: string, title: string }) => Tier | undefined}
  */
 export function assignTiers(times, budget = checkBudgetSeconds) {
-  const required = times.filter(({ title }) => title.includes("[check]"));
+  const required = times.filter(isRequired);
   let total = sumSeconds(required);
   if (total > budget)
     throw new Error(
-      `the tests tagged [check] take ${Math.ceil(total)} s, but the budget is ${budget} s`,
+      `the required tests of the check take ${Math.ceil(total)} s, but the budget is ${budget} s`,
     );
   const cheapest = times
     .filter((test) => !required.includes(test) && !hasRequirements(test.title))
@@ -99,6 +115,18 @@ export function findMismatches(times, results, testFiles) {
       loaded.has(row.path) ? !declared.has(toTestId(row)) : !testFiles.includes(row.path),
     ),
   };
+}
+
+/**
+ * Lists the tests that took far longer than recorded, which unbalances the batches and breaks the
+ * budget. The margin allows for a slower machine.
+ *
+ * @param {readonly TestTime[]} times
+ * @param {readonly TestResult[]} results
+ */
+export function listSlowerTests(times, results) {
+  const recorded = new Map(times.map((row) => [toTestId(row), row.seconds]));
+  return results.filter((test) => test.seconds > 3 * (recorded.get(toTestId(test)) ?? 0) + 3);
 }
 
 /**

@@ -10,7 +10,9 @@ import { root } from "./paths.js";
 import { listShards, openProgress } from "./test-shards.js";
 import {
   assignTiers,
+  checkedPrefixes,
   findMismatches,
+  listSlowerTests,
   readTimes,
   sumSeconds,
   type TestResult,
@@ -36,6 +38,24 @@ test("the check has the tagged tests, and then the cheapest that fit its budget"
   t.is(findTier(row("slow (with seed=1)")), "full");
   t.is(findTier(row("new")), "quick");
   t.throws(() => assignTiers(times, 5), { message: /take 6 s, but the budget is 5 s/ });
+});
+
+test("the tests of some paths are in the check before cheaper ones, if they need only Node", (t) => {
+  const inApi = (title: string) => row(title, 5, "passed", "api/a.test.ts");
+  const times = [row("cheap"), inApi("slow"), inApi("page [needs mvn]")];
+  t.deepEqual(times.map(assignTiers(times, 5)), ["full", "check", "full"]);
+  const paths = readTimes().map(({ path }) => path);
+  for (const prefix of checkedPrefixes)
+    t.true(
+      paths.some((path) => path.startsWith(prefix)),
+      prefix,
+    );
+});
+
+test("a test that takes far longer than recorded is found", (t) => {
+  const slower = [row("grown", 40), row("new", 4)];
+  const results = [...slower, row("on a slow machine", 20), row("quick")];
+  t.deepEqual(listSlowerTests([row("grown", 10), row("on a slow machine", 10)], results), slower);
 });
 
 test("a test in no tier is found, and so is the row of a renamed test or a deleted file", (t) => {

@@ -1,8 +1,17 @@
 import { readFileSync } from "node:fs";
 import test from "ava";
 import { timesThatOf, within } from "../checks/figures/figures.ts";
+import type { Measure } from "../results/measure.ts";
 import { estimateDifference } from "../study/distribution.ts";
+import {
+  checkMetric,
+  explainLatencyBounds,
+  isPrecise,
+  type Limit,
+  selectExtreme,
+} from "./bounds.ts";
 import { measureText } from "./measure-text.ts";
+import { like, testRule } from "./rule-table.test-helper.ts";
 
 const between = (lower: number, upper: number | null) => ({
   value: lower,
@@ -59,3 +68,80 @@ test("no definition in the manual exceeds 250 words", (t) => {
     t.true(words.length <= 250, `${section.split("\n")[0]} has ${words.length} words`);
   }
 });
+
+const ranged = (value: number, lower: number, upper: number | null) => ({
+  value,
+  unit: "ms",
+  lower,
+  upper,
+});
+
+testRule("a metric is precise if its value and bounds are within 10%", isPrecise, [
+  [ranged(100, 100, 110), true],
+  [ranged(100, 100, 111), false],
+  [ranged(50, 100, 100), false],
+  [ranged(200, 100, 100), false],
+  [ranged(100, 100, null), false],
+]);
+
+testRule(
+  "an extreme has the extreme of each bound",
+  (pick: typeof Math.max) => selectExtreme([ranged(3, 1, 9), ranged(4, 2, 5)], pick),
+  [
+    [Math.max, ranged(4, 2, 9)],
+    [Math.min, ranged(3, 1, 5)],
+  ],
+);
+
+testRule(
+  "a limit includes its ends, and an unknown result shows both bounds",
+  (measure: Measure, limit: Limit) =>
+    checkMetric(
+      "x",
+      measure,
+      limit,
+      String,
+      (text) => text,
+      () => "why",
+    ),
+  [
+    [
+      ranged(102, 100, 105),
+      { atLeast: 100, atMost: 105 },
+      { verdict: "holds", checked: 1, reason: "102" },
+    ],
+    [
+      ranged(102, 100, 105),
+      { atMost: 100 },
+      like({ verdict: "unknown", reason: "100 to 105, but why" }),
+    ],
+    [ranged(102, 100, 105), { atLeast: 105 }, like({ verdict: "unknown" })],
+    [ranged(2, 1, 5), { atLeast: 6 }, like({ verdict: "broken", reason: "1 to 5" })],
+  ],
+);
+
+testRule(
+  "an unknown result says what to change",
+  (name: string, lower: number, upper: number | null) =>
+    checkMetric(name, ranged(lower, lower, upper), { atMost: 2 }, String, String).reason,
+  [
+    ["longestOutage", 1, 3, /too few requests/],
+    ["longestOutage", 1, null, /the workload ended before/],
+    ["nines", 1, null, /too few requests/],
+    ["nines", 0, 3, /the workload ended before/],
+    ["requestsServed", 1, 3, /no client ran/],
+    ["writeLatencyP95", 1, null, /limit writeLatencyWithFailuresP99 and/],
+    ["writeLatencyWithFailuresMax", 1, null, /limit writeAttemptLatencyMax and/],
+    ["lost", 1, 3, /use more keys/],
+    ["indexLagMax", 1, null, /did not show its end/],
+  ],
+);
+
+testRule(
+  "the suggested latency must have an upper bound itself",
+  (upper: number | null) => explainLatencyBounds("writeLatencyP50", () => ranged(1, 1, upper)),
+  [
+    [2, /writeLatencyWithFailuresP50/],
+    [null, /writeAttemptLatencyP50/],
+  ],
+);

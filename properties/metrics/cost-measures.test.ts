@@ -1,7 +1,14 @@
 import test from "ava";
 import type { Operation } from "../../sim/client/history.ts";
 import { readSample } from "../checks/samples/read-sample.test-helper.ts";
-import { measureConsumption, provisionedBill } from "./cost-measures.ts";
+import { fromAttempts, get, put, toValues, version } from "./attempts.test-helper.ts";
+import {
+  billedUnits,
+  measureConsumption,
+  priceCapacity,
+  provisionedBill,
+} from "./cost-measures.ts";
+import { like, testRule } from "./rule-table.test-helper.ts";
 
 const [base] = readSample("# an operation\nclient-1 put k=1 0..1 ok").history.operations;
 
@@ -41,3 +48,49 @@ test("the on-demand and provisioned costs cover the same usage", (t) => {
 test("requests outside the workload are not billed", (t) => {
   t.deepEqual(priceOf({ units: 1, phase: "audit" }), { cost: undefined, perMillion: undefined });
 });
+
+testRule("a write is also billed for its indexes and other Regions", billedUnits, [
+  [put(0, 1, { units: 1, indexUnits: 2, otherRegionUnits: 4 }), { read: 0, write: 7 }],
+  [get(0, 1, { units: 3 }), { read: 3, write: 0 }],
+  [put(0, 1), { read: 0, write: 0 }],
+]);
+const sized = { item: { key: "k", table: "orders" }, bytes: 5_000, ...version(1) };
+
+testRule(
+  "an item of 5,000 bytes is predicted to take 5 WCU and 2 RCU, without its LSIs",
+  fromAttempts((operations) => measureConsumption({ operations })),
+  [
+    [[], {}],
+    [
+      [put(0, 1, sized, { units: 9, localIndexUnits: 3 }), get(2, 3, sized, { units: 2 })],
+      like({
+        units: 8,
+        predictedCapacityUnits: 7,
+        predictedWriteUnits: 5,
+        predictedReadUnits: 2,
+        responsesWithUncertainCapacity: 0,
+        billedReadUnits: 2,
+        billedWriteUnits: 9,
+      }),
+    ],
+  ],
+);
+
+// An hour of one RCU and one WCU costs 130 + 650 µ$. On demand, a write costs 0.625 µ$.
+
+testRule(
+  "utilization is weighted by price, and is at most 100%",
+  (write: number) => toValues(priceCapacity({ read: 3_600, write: 3_600 }, { read: 0, write })),
+  [
+    [0, { provisionedCost: 780, capacityUtilization: 0 }],
+    [
+      1_800,
+      {
+        provisionedCost: 780,
+        capacityUtilization: 325 / 780,
+        provisionedToOnDemandCostRatio: 780 / 1_125,
+      },
+    ],
+    [7_200, like({ capacityUtilization: 1 })],
+  ],
+);

@@ -1,8 +1,24 @@
 import test from "ava";
 import { measuresOf } from "../../api/compat/measures.ts";
+import type { Operation } from "../../sim/client/history.ts";
 import { at, ms } from "../../sim/kernel/time.ts";
 import { readSample } from "../checks/samples/read-sample.test-helper.ts";
+import {
+  eventual,
+  fromAttempts,
+  get,
+  healed,
+  noLeader,
+  numberAttempts,
+  put,
+  throttled,
+  timedOut,
+  toValues,
+  version,
+} from "./attempts.test-helper.ts";
+import { measureRun, type Observed } from "./measures.ts";
 import { quantile } from "./quantile.ts";
+import { like, testRule } from "./rule-table.test-helper.ts";
 
 test("quantiles use the nearest rank", (t) => {
   const values = Array.from({ length: 100 }, (_, index) => index + 1);
@@ -172,3 +188,124 @@ test("throttled attempts are counted by reason and by tenant, and omitted if the
   t.false("throttled" in measuresOf(observed));
   t.false(Object.keys(measuresOf(observed)).some((name) => name.includes(".")));
 });
+
+const measureAttempts = (attempts: Operation[], rest: Partial<Observed> = {}) =>
+  measureRun({
+    history: { operations: numberAttempts(attempts) },
+    traffic: { sent: 20, copied: 0, delivered: 17, dropped: 3, inFlight: 0 },
+    loadEnds: at(ms(500)),
+    ...rest,
+  });
+const transaction = (kind: string, ...kinds: string[]) => ({
+  kind,
+  parts: kinds.map((each, index) => ({ kind: each, key: `k${index}`, item: { key: `k${index}` } })),
+});
+const transfer = transaction("transact-write", "put", "update", "condition-check");
+
+testRule(
+  "each kind of request in a workload of 500 ms has its own metrics",
+  fromAttempts((attempts) => measureAttempts(attempts).metrics),
+  [
+    [
+      [get(0, 2), get(0, 5, eventual)],
+      like({
+        strongReadLatencyMax: 2,
+        eventualReadLatencyMax: 5,
+        readLatencyMax: 5,
+        acknowledged: 0,
+        putsPerSecond: undefined,
+        transactionsPerSecond: undefined,
+        transactionAttemptsFailed: undefined,
+        requestsNotSent: undefined,
+        lostDeletes: undefined,
+        missedByFinalReads: undefined,
+      }),
+    ],
+    [
+      [
+        put(0, 1),
+        put(1, 2, { kind: "delete" }),
+        put(2, 3, healed),
+        put(3, 4, noLeader),
+        put(4, 5, timedOut),
+        put(5, 6, timedOut),
+      ],
+      like({
+        acknowledged: 3,
+        putsPerSecond: 2,
+        writeAttempts: 6,
+        writeAttemptsServed: 2,
+        writeAttemptsRejected: 1,
+        writeAttemptsIndeterminate: 3,
+      }),
+    ],
+    [
+      [put(1, 10, transfer, throttled), put(10, 13, transfer), put(495, 500, transfer)],
+      like({
+        acknowledged: 4,
+        transactionsPerSecond: 2,
+        transactionAttemptsFailed: 1,
+        transactionDurationMax: 9,
+        writeLatencyMax: 5,
+        transactWriteLatencyMax: 5,
+      }),
+    ],
+    [[put(0, 1), put(1, 4, transfer)], like({ writeLatencyMax: 1, transactWriteLatencyMax: 3 })],
+    [
+      [put(1, 4, transfer, healed), put(2, 3, transfer)],
+      like({ transactionDurationMax: [3, 3, null] }),
+    ],
+    [
+      [put(1, 4, transaction("transaction", "get"))],
+      like({ acknowledged: 0, transactionsPerSecond: 2, transactWriteLatencyMax: undefined }),
+    ],
+    [[get(0, 1, transaction("transact-get", "get"))], like({ transactionsPerSecond: undefined })],
+    [[get(0, 1, { kind: "scan" })], like({ scanPages: 1, itemsPerScan: 0 })],
+    [
+      [put(0, 1, { item: { table: "orders", key: "k" } }), put(500, 501)],
+      like({ writesOfferedPerSecond: 4 }),
+    ],
+    [
+      [
+        put(0, 1, version(1)),
+        put(2, 3, { kind: "delete", version: 2 }),
+        get(600, 601, version(1), { phase: "audit" }),
+      ],
+      like({ lost: 1, lostDeletes: 1 }),
+    ],
+  ],
+);
+
+const staleRead = [put(0, 1, version(1)), put(2, 3, version(2)), get(4, 5, eventual, version(1))];
+
+testRule(
+  "traffic, staleness and unsent requests come from the caller if it has them",
+  (rest: Partial<Observed>) => {
+    const { metrics, facts } = measureAttempts(staleRead, rest);
+    return { ...toValues(metrics), facts };
+  },
+  [
+    [
+      {},
+      like({
+        messagesPerOperation: 6.67,
+        bytesPerOperation: undefined,
+        staleEventualReadShare: 1,
+        eventualReadYourWritesViolations: 1,
+      }),
+    ],
+    [
+      { workloadTraffic: { sent: 10, bytes: 600 } },
+      like({ messagesPerOperation: 3.33, bytesPerOperation: 200, messagesDropped: 3 }),
+    ],
+    [
+      { staleness: {} },
+      like({ staleEventualReadShare: undefined, eventualReadYourWritesViolations: undefined }),
+    ],
+    [
+      { unsent: { notSent: 7 } },
+      like({ requestsNotSent: 7, facts: { requests: { total: 3, notSent: 7 } } }),
+    ],
+    [{ loadEnds: at(ms(0)) }, like({ putsPerSecond: undefined })],
+  ],
+);

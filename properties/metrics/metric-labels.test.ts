@@ -1,11 +1,14 @@
 import test from "ava";
 import {
+  comparedMetrics,
   formatMetric,
   getMetricLabel,
   isHarmfulValue,
+  isHigherBetter,
   listKeyMetrics,
   listScenarioMetrics,
 } from "./metric-labels.ts";
+import { testRule } from "./rule-table.test-helper.ts";
 
 const createCase = (values: Readonly<Record<string, number>>) => ({
   measures: Object.fromEntries(
@@ -55,4 +58,40 @@ test("the key metrics are the scenario's, followed by the standard ones that say
   t.deepEqual(listScenarioMetrics(run), ["hintsStored", "deadlocks"]);
   t.deepEqual(listKeyMetrics(run).slice(2), ["acknowledged", "lost", "appliedTwice"]);
   t.deepEqual(listKeyMetrics({ cases: [createCase({ lost: 0, acknowledged: 0 })] }), []);
+});
+
+testRule(
+  "a label has the deadline and the sides of its cases",
+  (name: string, cases: { deadline?: number; hasMinority?: boolean }[]) =>
+    getMetricLabel(name, undefined, cases),
+  [
+    ["availability", [{}], "served within the deadline"],
+    ["availability", [{ deadline: 1e6 }, { hasMinority: true }], "served within 1 s"],
+    [
+      "availability",
+      [{ deadline: 3e6 }, { deadline: 1e6 }],
+      "served within the deadline (1 s to 3 s)",
+    ],
+    ["longestOutage", [{}], "longest write outage"],
+    ["longestOutage", [{}, { hasMinority: true }], "write outage, except on the minority side"],
+    ["failedWithoutResponse", [], "no response"],
+    ["throttledness", [], "throttledness"],
+    ["e.retries|lost", [], "e: retries"],
+  ],
+);
+
+testRule("higher is better only for successes", isHigherBetter, [
+  ["acknowledged", true],
+  ["requestsServed", true],
+  ["lost", false],
+  ["carts", false],
+]);
+
+testRule("a value that is not one number keeps its full format", formatMetric, [
+  ["rcuPerScan", { value: Number.NaN, unit: "units" }, "none"],
+  ["rcuPerScan", { value: 2, unit: "units", lower: 2, upper: null }, "at least 2 units"],
+]);
+test("a comparison shows only the metrics that are marked for it", (t) => {
+  t.true(comparedMetrics.includes("lost"));
+  t.false(comparedMetrics.includes("retries"));
 });

@@ -1,6 +1,19 @@
 import test from "ava";
 import { readSample } from "../checks/samples/read-sample.test-helper.ts";
+import {
+  conditionFailed,
+  eventual,
+  fromAttempts,
+  get,
+  healed,
+  noLeader,
+  numberAttempts,
+  put,
+  retry,
+  timedOut,
+} from "./attempts.test-helper.ts";
 import { computeRequestMetrics } from "./request-metrics.ts";
+import { testRule } from "./rule-table.test-helper.ts";
 
 test("reports request kinds, units by consistency, failed conditions and lost increments", (t) => {
   const { history } = readSample(`# by hand
@@ -30,3 +43,40 @@ test("an empty history reports only that there were no request kinds", (t) => {
     requestTypes: { value: 0, unit: "calls" },
   });
 });
+
+const increment = { kind: "update", argument: 1 };
+
+testRule(
+  "units are averaged over the successful reads of each level",
+  fromAttempts((operations) => computeRequestMetrics({ operations })),
+  [
+    [
+      [
+        get(0, 1, { units: 2 }),
+        get(0, 1, { units: 5 }),
+        get(0, 1, noLeader),
+        get(0, 1, eventual),
+        get(0, 1, { consistency: "QUORUM", units: 9 }),
+        get(0, 1, { kind: "scan", units: 9 }),
+      ],
+      { requestTypes: 2, rcuPerStrongRead: 3.5 },
+    ],
+    [[put(0, 1, conditionFailed, healed)], { requestTypes: 1 }],
+  ],
+);
+
+testRule(
+  "a counter above its requests shows increments that were applied twice",
+  (result: number) =>
+    computeRequestMetrics({
+      operations: numberAttempts([
+        put(0, 1, increment, timedOut),
+        put(2, 3, increment, retry(0), { result }),
+        get(8, 9, { phase: "audit", result }),
+      ]),
+    }).appliedTwice?.value,
+  [
+    [1, 0],
+    [2, 1],
+  ],
+);

@@ -1,7 +1,9 @@
 import test from "ava";
 import type { Operation } from "../../sim/client/history.ts";
 import { readSample } from "../checks/samples/read-sample.test-helper.ts";
+import { fromAttempts, get, put, retry, throttled } from "./attempts.test-helper.ts";
 import { computeRateMetrics } from "./request-rates.ts";
+import { testRule } from "./rule-table.test-helper.ts";
 
 const { history } =
   readSample(`# four writes and a read in a tenth of a second; two writes are throttled
@@ -41,3 +43,29 @@ test("reports the time until the first throttle and the latency of throttled res
 test("systems without tables have no rate metrics", (t) => {
   t.deepEqual(computeRateMetrics(history.operations), {});
 });
+
+const inTable = { item: { table: "orders", key: "k" } };
+
+testRule(
+  "rates cover gets, writes and their retries up to the last new request",
+  fromAttempts(computeRateMetrics),
+  [
+    [[put(5, 6, inTable)], {}],
+    [
+      [
+        put(100, 101, inTable),
+        put(200, 900, throttled),
+        put(950, 952, throttled, retry(1)),
+        get(1100, 1101, { kind: "scan" }),
+        put(1200, 1201, retry(1)),
+      ],
+      {
+        writesOfferedPerSecond: 3,
+        writesAdmittedPerSecond: 1,
+        writesThrottledPerSecond: 2,
+        throttledLatencyP99: 700,
+        firstThrottledAfter: 0.1,
+      },
+    ],
+  ],
+);

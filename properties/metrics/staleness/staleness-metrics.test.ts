@@ -1,7 +1,10 @@
 import test from "ava";
 import type { Operation } from "../../../sim/client/history.ts";
 import { readSample } from "../../checks/samples/read-sample.test-helper.ts";
-import { computeStalenessMetrics } from "./staleness-metrics.ts";
+import type { QueryFacts } from "../../results/case-facts.ts";
+import { toValues } from "../attempts.test-helper.ts";
+import { testRule } from "../rule-table.test-helper.ts";
+import { computeStalenessMetrics, measureStaleShares } from "./staleness-metrics.ts";
 
 /** Creates operations with the versions that their responses carried. */
 function versioned(...lines: readonly (readonly [string, number])[]): Operation[] {
@@ -83,3 +86,32 @@ test("a read that finds no item observes the last delete, even an unacknowledged
   t.is(shareAfter(put, ["client-1 delete k 13..20 ok", 2]), 1);
   t.is(shareAfter(put, ["client-1 delete k 6..7 ok", 2], ["client-1 put k=3 8..9 ok", 3]), 1);
 });
+
+const queried = {
+  total: 50,
+  stale: 15,
+  outdated: 5,
+  incomplete: 10,
+  withoutOwnWrite: 0,
+  unchecked: 10,
+};
+
+testRule(
+  "each stale share has its own denominator",
+  (total: number, queries: QueryFacts[]) =>
+    toValues(
+      measureStaleShares({ total, eventual: 0, hasPositions: true, stale: Array(1) }, queries),
+    ),
+  [
+    [0, [], {}],
+    [1, [], { staleReads: 1 }],
+    [
+      8,
+      [
+        { ...queried, source: "table", total: 100 },
+        { ...queried, source: "index" },
+      ],
+      { staleReads: 0.125, staleQueries: 0.2, indexQueriesMissingItems: 0.25 },
+    ],
+  ],
+);

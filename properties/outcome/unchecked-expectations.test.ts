@@ -1,6 +1,12 @@
 import test from "ava";
+import { testRule } from "../metrics/rule-table.test-helper.ts";
 import type { UncheckedExpectation } from "../results/verdict.ts";
-import { describeUnchecked, UncheckedTotals } from "./unchecked-expectations.ts";
+import { check, evidence, fromCases } from "./cases.test-helper.ts";
+import {
+  describeUnchecked,
+  describeUncheckedInRun,
+  UncheckedTotals,
+} from "./unchecked-expectations.ts";
 
 const skip = (fields: Partial<UncheckedExpectation> = {}) => ({
   name: "x",
@@ -54,4 +60,79 @@ test("empty runs count once per run, in any order, and only if the check never r
   t.deepEqual(summarize(...runs), [{ expectation: skip({ needsEvidence: true }), emptyRuns: 3 }]);
   t.deepEqual(summarize(...runs.toReversed()), summarize(...runs));
   t.true(summarize(...runs, ["w=3", ["x"]]).every(({ emptyRuns }) => emptyRuns === 0));
+});
+
+const temporary = (metric: string, duration?: number, rest: Partial<UncheckedExpectation> = {}) =>
+  skip({
+    label: metric,
+    reason: "it bursts",
+    steadyState: { metric, ...(duration && { duration }) },
+    ...rest,
+  });
+
+testRule(
+  "a temporary pass names the duration that would break it in every case",
+  (all: UncheckedExpectation[]) => describeUnchecked(all),
+  [
+    [[temporary("p")], ' The limit "p" was met, but may not last: it bursts.'],
+    [
+      [temporary("p", 5e6), temporary("q", 9e6)],
+      ' The limits "p" and "q" were met, but cannot last: it bursts. A duration of 9s would break them.',
+    ],
+    [
+      [temporary("p", 9e6, { scope: "A" }), temporary("p", 5e6, { scope: "B" })],
+      /cannot last for A \(and 1 more\): it bursts. A duration of 9s would break it.$/,
+    ],
+    [
+      [temporary("p", undefined, { scope: "A" }), temporary("p", 5e6, { scope: "B" })],
+      /cannot last for B: .* may not last for A: /,
+    ],
+  ],
+);
+
+const skipping = (entry = skip()) => ({ result: { evidence: evidence({ unchecked: [entry] }) } });
+
+testRule("a case is named only if another one ran the check", fromCases(describeUncheckedInRun), [
+  [[skipping(), { checks: [check("y")] }], /not checked, because/],
+  [[skipping(), { checks: [check("x"), check("y")] }], /not checked for "A", because/],
+  [[{ ...skipping(), checks: [check("x")] }], /not checked, because/],
+  [[skipping(skip({ isOmitted: true, scope: "MySQL" })), {}], /not checked for MySQL, because/],
+]);
+
+testRule(
+  "many seeds keep the shortest duration and the first reason in order",
+  (runs: Run[]) => describe(...runs),
+  [
+    [
+      [
+        ["", ["x"]],
+        ["", ["x"], temporary("p", 9e6)],
+        ["", ["x"], temporary("p", 5e6, { name: "y" })],
+      ],
+      /A duration of 5s/,
+    ],
+    [
+      [
+        ["", [], skip({ reason: "b" })],
+        ["", [], skip({ reason: "a" })],
+        ["", [], skip({ reason: "c" })],
+      ],
+      /because a.$/,
+    ],
+    [[["", [], skip({ scope: "A" })]], /not checked, because/],
+    [
+      [
+        ["w=2", ["x"], skip({ scope: "A" })],
+        ["w=1", ["x"], skip({ scope: "A" })],
+      ],
+      /for A with w=1 and A with w=2,/,
+    ],
+  ],
+);
+
+test("another scenario does not decide an expectation", (t) => {
+  const totals = new UncheckedTotals();
+  totals.add("one", "w=1", { checks: [], unchecked: [skip()] });
+  totals.add("two", "w=1", { checks: ["x"] });
+  t.deepEqual(totals.summarize(), [{ expectation: skip({ scope: "one" }), emptyRuns: 0 }]);
 });

@@ -1,5 +1,6 @@
 /** Constructs histories without a simulation. Times are in ms, like the latencies in metrics. */
 
+import assert from "node:assert/strict";
 import type { Operation } from "../../sim/client/history.ts";
 import type { Measures } from "../results/measure.ts";
 
@@ -47,13 +48,34 @@ export const numberAttempts = (attempts: readonly Operation[]) =>
 
 export const period = (from: number, until: number) => ({ from: from * 1e3, until: until * 1e3 });
 
-/** An exact metric becomes its value, and any other `[value, lower, upper]`. */
+/** The first pattern that matches a metric's name gives its unit. All other metrics are counts. */
+const namesByUnit = Object.entries({
+  "1/s": /PerSecond$/,
+  ms: /(P\d\d|Max|Outage)$/,
+  s: /(Start|After)$/,
+  "share of eventual reads": /^staleEventual/,
+  "share of items read": /Rate$/,
+  share: /^stale|(Share|Utilization|MissingItems|\.served)$|^(requests|writes)Served$/,
+  units: /units$|^rcu/i,
+  µ$: /Cost$/,
+  $: /CostPerMillion$/,
+  times: /Ratio$/,
+  nines: /^nines/,
+  calls: /^requestTypes$/,
+  pages: /^pagesPer/,
+  items: /^itemsPer/,
+  messages: /^messagesPer/,
+  bytes: /^bytesPer/,
+});
+
+/** Checks each unit. An exact metric becomes its value, and any other `[value, lower, upper]`. */
 export const toValues = (metrics: Measures) =>
   Object.fromEntries(
-    Object.entries(metrics).map(([name, { value, lower, upper }]) => [
-      name,
-      lower === undefined ? value : [value, lower, upper],
-    ]),
+    Object.entries(metrics).map(([name, { value, unit, lower, upper }]) => {
+      const [expected = "count"] = namesByUnit.find(([, names]) => names.test(name)) ?? [];
+      assert.equal(unit, expected, `${name} is in ${unit}, not in ${expected}`);
+      return [name, lower === undefined ? value : [value, lower, upper]];
+    }),
   );
 
 /** Adapts a rule to the rows of a table, which have attempts and plain values. */

@@ -5,6 +5,7 @@ import type { Measure } from "../results/measure.ts";
 import { estimateDifference } from "../study/distribution.ts";
 import {
   checkMetric,
+  divideMetrics,
   explainLatencyBounds,
   isPrecise,
   type Limit,
@@ -145,3 +146,7 @@ testRule(
     [null, /writeAttemptLatencyP50/],
   ],
 );
+
+testRule("a ratio divides each bound by the opposite one", divideMetrics, [
+  [ranged(12, 8, 20), ranged(3, 2, 4), { value: 4, unit: "ratio", lower: 2, upper: 10 }],
+]);

@@ -1,3 +1,4 @@
+import test from "ava";
 import { period, toValues } from "./attempts.test-helper.ts";
 import { FaultLatencyTally } from "./latency-around-faults.ts";
 import { like, testRule } from "./rule-table.test-helper.ts";
@@ -41,3 +42,12 @@ testRule(
     [50e3, true, { writeLatencyDuringFaultsP50: 2, writeLatencyDuringFaultsP99: 5 }],
   ],
 );
+
+test("the percentiles of 100 different latencies in a period are their ranks", (t) => {
+  const tally = createTally();
+  for (let latency = 1; latency <= 100; latency += 1) tally.add(500e3, (500 + latency) * 1e3);
+  t.deepEqual(toValues(tally.metrics("read")), {
+    readLatencyAfterFaultsP50: 50,
+    readLatencyAfterFaultsP99: 99,
+  });
+});

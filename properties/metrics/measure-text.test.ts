@@ -7,7 +7,7 @@ testRule(
   [
     [Number.NaN, "ms", "none"],
     [900_000, "µs", "900 ms"],
-    [900, "ms", "900 ms"],
+    [9_000, "ms", "9 s"],
     [0.9, "s", "900 ms"],
     [0.25, "share of reads", "25 % of reads"],
     [1_234, "count", "1,234"],

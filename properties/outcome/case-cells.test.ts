@@ -1,5 +1,7 @@
 import { like, testRule } from "../metrics/rule-table.test-helper.ts";
+import type { LagFacts } from "../results/table-facts.ts";
 import {
+  columnMetrics,
   findStandardColumn,
   isColumnName,
   isLongestLag,
@@ -201,5 +203,45 @@ testRule(
       [{ sides: [side("half", "a")] }],
       "Requests failed; Write outage in zone a; Lost writes; Not served while partitioned in zone a",
     ],
+  ],
+);
+
+const divided = {
+  sides: [
+    side("majority", "a", { writes: { sent: 10, served: 9 } }),
+    side("minority", "b", { writes: { sent: 10, served: 2 } }),
+  ],
+};
+
+testRule(
+  "a column without a metric of its name stands for the metric of the same harm",
+  (name: string) => [
+    namedColumns
+      .get(name)!
+      .describe(
+        createCase({
+          ...divided,
+          ...requests({ ...mixed.requests, throttledAttempts: 1, total: 500 }),
+        }),
+      )!.text,
+    columnMetrics.get(name),
+  ],
+  [
+    ["majorityWritesNotServed", ["10 %", "majorityWritesServed"]],
+    ["minorityWritesNotServed", ["80 %", "minorityWritesServed"]],
+    ["requestsFailed", ["10 %", "requestsServed"]],
+    ["throttling", ["10 %", "throttledShare"]],
+  ],
+);
+
+testRule(
+  "each kind of lag has its own metric",
+  (kind: LagFacts["kind"]) =>
+    ["indexLagMax", "replicationLagMax", "streamLagMax"].filter((name) =>
+      isLongestLag(name, [createCase({ lags: [lag(kind, 1)] })]),
+    ),
+  [
+    ["region", ["replicationLagMax"]],
+    ["stream", ["streamLagMax"]],
   ],
 );

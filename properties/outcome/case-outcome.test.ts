@@ -15,8 +15,10 @@ import {
   losing,
   overload,
   predicted,
+  queries,
   requests,
   type Sketch,
+  saturated,
   side,
   span,
   stale,
@@ -226,3 +228,31 @@ testRule("a stopped case keeps a loss that is already known", fromCase(describeE
     "2 writes lost; run stopped early, result unknown",
   ],
 ]);
+
+testRule(
+  "each problem has the aspect by which an answer covers it",
+  fromCase((result) => examineCase(result).problems.map(({ aspect }) => aspect)),
+  [
+    [
+      { outage, metrics: { writeLatencyBeforeFaultsP99: 1, writeLatencyDuringFaultsP99: 3_000 } },
+      ["outage", "availability"],
+    ],
+    [requests({ longestWait: 5e6, notSent: 1 }), ["availability", "availability"]],
+    [
+      { bursts: [burst, { ...burst, key: "k" }], ...lagging, ...saturated },
+      ["lag", "other", "availability"],
+    ],
+    [
+      { queries: [queries("index", { stale: 1 })], metrics: { siblingReads: 1 } },
+      ["staleness", "staleness"],
+    ],
+    [linearizability("broken"), ["staleness"]],
+    [
+      {
+        ...writes({ appliedTwice: 1 }),
+        metrics: { documentsCountedTwice: 1, ...discarded.metrics },
+      },
+      ["loss", "consistency", "stream"],
+    ],
+  ],
+);

@@ -182,3 +182,11 @@ testRule(
     [2, ["x: idle", "y (2 runs), z: --verbose says why"]],
   ],
 );
+
+test("checks are sorted by name, and left out if a table lists them", (t) => {
+  const totals = new EvidenceTotals();
+  totals.add({ ...counts, checks: ["y", "z", "x"] });
+  const lines = describeSearchEvidence(totals.summarize());
+  t.deepEqual(lines.at(-1), ["checked", "x, y, z"]);
+  t.deepEqual(describeSearchEvidence(totals.summarize(), false), lines.slice(0, -1));
+});

@@ -1,5 +1,5 @@
 import { testRule } from "../metrics/rule-table.test-helper.ts";
-import type { OutageFacts, OutageReason } from "../results/incident.ts";
+import type { LossKind, OutageFacts, OutageReason } from "../results/incident.ts";
 import {
   failing,
   failure,
@@ -12,9 +12,11 @@ import {
   zones,
 } from "./cases.test-helper.ts";
 import {
+  describeLoss,
   describeOutages,
   describePhases,
   describeReadOutage,
+  describeReasons,
   describeRequests,
   describeStaleness,
   describeSurvivors,
@@ -209,4 +211,18 @@ testRule("survival is claimed only for checked writes", fromFacts(describeSurviv
 testRule("staleness names the reads that it covers", describeStaleness, [
   [{ share: 0, reads: "all" }, "no stale reads"],
   [{ share: 0.25, reads: "eventual" }, "25 % of eventual reads stale"],
+]);
+
+testRule(
+  "each kind of loss says what became of which writes",
+  (kind: LossKind) => describeLoss({ kind, count: 2 }),
+  [
+    ["rolled-back", "2 writes lost"],
+    ["conditional-conflicts", "2 conditional writes lost to another Region"],
+    ["lost-additions", "2 added items lost"],
+  ],
+);
+
+testRule("an error whose name does not explain it gets a label", describeReasons, [
+  [[failure("rejected", 1, "index-not-active")], /^ValidationException: the GSI/],
 ]);

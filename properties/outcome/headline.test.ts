@@ -114,3 +114,7 @@ testRule("a capacity answer names its case if there are several", fromRun(nameCa
   [[{}], capacity(true, { caseName: "A" }), "capacity answer"],
   [[{}, {}], capacity(true, { caseName: "B" }), "capacity answer (B)"],
 ]);
+
+testRule("a run that fails without a failed case was not deterministic", headline, [
+  [[{}, {}], broken, "bad: Not deterministic"],
+]);

@@ -52,3 +52,29 @@ testRule(
     [{ areClientsIsolated: true }, /^a network partition/],
   ],
 );
+
+testRule(
+  "each reason names what the writes waited for",
+  (reason: OutageReason) => describeReason({ reason, ...span(1, 2) }),
+  [
+    ["lock-expiry", /lock to expire/],
+    ["leaderless", /stepped down/],
+    ["leader-away", /the leader to return/],
+    ["all-down", /any replica/],
+    ["no-majority", /majority/],
+    ["lock-service", /lock service/],
+    ["standby-quorum", /enough standbys/],
+    ["recovery", /to recover/],
+    ["lag", /could take over .*maximum_lag_on_failover/],
+    ["not-synchronous", /no synchronous standby/],
+    ["never-promoted", /allowed to take over/],
+    ["handover", /handing over/],
+    ["synchronous-standby", /a synchronous standby/],
+    ["replication", /replication/],
+    ["disk", /disk/],
+    ["replicas-down", /too few replicas/],
+    ["replicas-silent", /did not respond/],
+    ["contention", /lightweight transactions/],
+    ["rollback", /rolled back/],
+  ],
+);

@@ -4,6 +4,7 @@ import {
   check,
   cp,
   createCase,
+  createRun,
   fromRun,
   linearizability,
   linearizable,
@@ -149,5 +150,15 @@ testRule(
   [
     [[cp], {}, ["The majority side was zone a."]],
     [[cp], choose("lost"), []],
+  ],
+);
+
+testRule(
+  "a column appears once, even under another heading",
+  (labels: Record<string, string>) =>
+    createBriefScorecard(createRun([{}], { lead: { labels } }), ["lost"]).columns,
+  [
+    [{}, ["Lost writes", "Requests failed", "Write outage"]],
+    [{ lost: "gone" }, ["Gone", "Requests failed", "Write outage"]],
   ],
 );

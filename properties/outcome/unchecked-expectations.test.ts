@@ -136,3 +136,17 @@ test("another scenario does not decide an expectation", (t) => {
   totals.add("two", "w=1", { checks: ["x"] });
   t.deepEqual(totals.summarize(), [{ expectation: skip({ scope: "one" }), emptyRuns: 0 }]);
 });
+
+testRule(
+  "a lack of evidence takes precedence over other reasons",
+  (runs: Run[]) => describe(...runs),
+  [
+    [
+      [
+        ["", [], skip({ reason: "a" })],
+        ["", [], skip({ reason: "b", needsEvidence: true })],
+      ],
+      /because b.$/,
+    ],
+  ],
+);

@@ -106,3 +106,13 @@ test("only a page with the simulator has its worker, styles and notes", (t) => {
     t.notRegex(plain!, part);
   }
 });
+
+test("each section has its own group of controls, and the page ends with its command", (t) => {
+  const run = create(
+    { controls: [{ name: "w", label: "", value: "1", default: "1", values: [] }] },
+    { source: {} },
+  );
+  const page = renderOverview([run, run], "quorate run a b");
+  t.deepEqual(listMatches(page, /<input [^>]*? name="(.*?)"/g), ["scenario-1-w", "scenario-2-w"]);
+  t.is(listMatches(page, code).at(-1), "quorate run a b");
+});

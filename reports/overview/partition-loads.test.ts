@@ -1,4 +1,5 @@
 import { testRule } from "../../properties/metrics/rule-table.test-helper.ts";
+import type { ResourceDemand } from "../../properties/results/capacity-demand.ts";
 import { renderPartitionLoads } from "./partition-loads.ts";
 import {
   createInput,
@@ -94,5 +95,16 @@ testRule(
     [/<path d="(.*?)"/g, ["M0 -40h324"]],
     [/x="328" y="-36">(.*?)</g, ["limit 80"]],
     [/aria-label="A: .*? (B: .*?)"/g, ["B: The only partition received 32 WCU on average."]],
+  ],
+);
+
+testRule(
+  "a table that was throttled as a whole also shows its partitions",
+  (own: ResourceDemand) => listCaptions(render([demand(own)]))[0],
+  [
+    [
+      resource(loads(80, 7), { throttling: [{ cause: "resource", from: 0, attempts: 1 }] }),
+      /received 7 WCU/,
+    ],
   ],
 );

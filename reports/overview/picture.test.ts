@@ -104,3 +104,7 @@ testRule(
     [[sides], availability, /app writes/],
   ],
 );
+
+test("a run without cases has no picture", (t) => {
+  t.deepEqual(render([], {}), { cluster: "", charts: "" });
+});

@@ -1,7 +1,7 @@
 import test from "ava";
 import type { Operation } from "../../sim/client/history.ts";
 import { readSample } from "../checks/samples/read-sample.test-helper.ts";
-import { fromAttempts, get, put, toValues, version } from "./attempts.test-helper.ts";
+import { fromAttempts, get, put, timedOut, toValues, version } from "./attempts.test-helper.ts";
 import {
   billedUnits,
   measureConsumption,
@@ -92,5 +92,20 @@ testRule(
       },
     ],
     [7_200, like({ capacityUtilization: 1 })],
+  ],
+);
+
+testRule(
+  "an uncertain size counts as the largest possible, and an unknown one not at all",
+  fromAttempts((operations) => measureConsumption({ operations })),
+  [
+    [
+      [put(0, 1, sized, timedOut), put(2, 3, sized, version(2), { bytes: 100, units: 1 })],
+      like({ units: 1, predictedWriteUnits: 5, responsesWithUncertainCapacity: 1 }),
+    ],
+    [
+      [put(0, 1, sized, { units: 5 }), put(2, 3, { key: "unsized", units: 7 })],
+      like({ units: 5, predictedWriteUnits: 5, responsesWithUncertainCapacity: 1 }),
+    ],
   ],
 );

@@ -60,3 +60,10 @@ testRule(
     ],
   ],
 );
+
+testRule("attempt latency leaves out retries even if the first request needed one", measure, [
+  [
+    [put(0, 1, noLeader), put(5, 7, retry(0))],
+    like({ writeLatencyMax: 7, writeAttemptLatencyMax: 2 }),
+  ],
+]);

@@ -309,3 +309,22 @@ testRule(
     [{ loadEnds: at(ms(0)) }, like({ putsPerSecond: undefined })],
   ],
 );
+
+testRule(
+  "read metrics have every percentile, and leave out the final reads",
+  fromAttempts((attempts) => measureAttempts(attempts).metrics),
+  [
+    [
+      Array.from({ length: 100 }, (_, index) => get(0, index + 1)),
+      like({ readLatencyP50: 50, readLatencyP95: 95, readLatencyP99: 99, readLatencyMax: 100 }),
+    ],
+    [
+      [...staleRead, get(600, 601, eventual, version(2), { phase: "audit" })],
+      like({ staleEventualReadShare: 1 }),
+    ],
+  ],
+);
+
+test("a run in one Region reports no overwritten updates", (t) => {
+  t.false("overwrittenUpdates" in measureAttempts(staleRead).metrics);
+});

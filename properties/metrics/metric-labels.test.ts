@@ -95,3 +95,21 @@ test("a comparison shows only the metrics that are marked for it", (t) => {
   t.true(comparedMetrics.includes("lost"));
   t.false(comparedMetrics.includes("retries"));
 });
+
+testRule(
+  "a key metric that is 0 is shown always, with writes or never",
+  (values: Record<string, number>) => listKeyMetrics({ cases: [createCase(values)] }),
+  [
+    [{ requestsServed: 0, lost: 0, retries: 0 }, ["requestsServed"]],
+    [{ writeAttempts: 1, lost: 0 }, ["lost"]],
+  ],
+);
+
+testRule(
+  "the count of an error is labeled with its class",
+  (name: string) => getMetricLabel(name),
+  [
+    ["failedWithDiskFull", "no response (disk full)"],
+    ["throttledHotKey", "throttled (hot key)"],
+  ],
+);

@@ -310,3 +310,13 @@ test("only the writes that were throttled within an outage help to explain it", 
   );
   t.deepEqual(throttles, [[200e3]]);
 });
+
+test("the usual latency is that of the fastest tenth, even if most writes were slow", (t) => {
+  const operations = numberAttempts([
+    put(0, 900),
+    put(900, 1800),
+    put(2000, 4000),
+    put(4000, 4001),
+  ]);
+  t.like(measureOutages({ operations }, { loadEnds: 9e6 }).outage, period(2000, 4000));
+});

@@ -1,3 +1,4 @@
+import test from "ava";
 import type { Operation } from "../../sim/client/history.ts";
 import {
   conditionFailed,
@@ -101,3 +102,13 @@ testRule(
     [[put(0, 1, healed)], like({ writesServed: 0, failedWithStillWaiting: 1 })],
   ],
 );
+
+test("reasons are in alphabetical order", (t) => {
+  const metrics = tally(
+    ["b", "c", "a"].map((error) => put(0, 1, { outcome: "fail", error })),
+  ).metrics();
+  t.deepEqual(
+    Object.keys(metrics).filter((name) => name.startsWith("rejectedWith")),
+    ["rejectedWithA", "rejectedWithB", "rejectedWithC"],
+  );
+});

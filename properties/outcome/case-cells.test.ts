@@ -216,14 +216,12 @@ const divided = {
 testRule(
   "a column without a metric of its name stands for the metric of the same harm",
   (name: string) => [
-    namedColumns
-      .get(name)!
-      .describe(
-        createCase({
-          ...divided,
-          ...requests({ ...mixed.requests, throttledAttempts: 1, total: 500 }),
-        }),
-      )!.text,
+    namedColumns.get(name)!.describe(
+      createCase({
+        ...divided,
+        ...requests({ ...mixed.requests, throttledAttempts: 1, total: 500 }),
+      }),
+    )!.text,
     columnMetrics.get(name),
   ],
   [

@@ -3,7 +3,7 @@ import { type Benchmark, scaled } from "./benchmark.ts";
 import { catalog } from "./catalog.ts";
 import { checkStored } from "./check-stored.ts";
 import { checkWindow } from "./check-window.ts";
-import { commands, faultMatrix, jobs, longRun, searches, study } from "./commands.ts";
+import { commands, faultMatrix, growth, jobs, longRun, searches, study } from "./commands.ts";
 import { asRun, bare, invariants } from "./event-rates.ts";
 import { expressions } from "./expressions.ts";
 import { measureEventRate } from "./healthy-run.ts";
@@ -79,6 +79,7 @@ export const benchmarks: readonly Benchmark[] = [
   catalog,
   jobs,
   faultMatrix,
+  growth,
   searches,
   study,
   propertyTests,

@@ -1,9 +1,12 @@
 /** Measures the commands that users type, as whole processes with default options. */
 
 import { execFileSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { type Benchmark, type BenchmarkResult, type Effort, scaled } from "./benchmark.ts";
+import { crashStandbys, orders, smallPages } from "./growth-cases.ts";
 import { median } from "./measure.ts";
 import { measureEmptyProcess, measureInEmptyFolder, program } from "./process-usage.ts";
 
@@ -166,6 +169,51 @@ export const searches: Benchmark = {
       ),
       `sweep leader-crash --seeds 1..${scaled(40, effort)} --jobs 1`,
     ].flatMap((line) => measureCommand(named(line), { ...effort, otherNode: undefined })),
+};
+
+export const growth: Benchmark = {
+  name: "growth",
+  about: "scenario files with a large table or a long backlog",
+  run(effort) {
+    const [rate, keys] = [scaled(200, effort), scaled(10_000, effort)];
+    const files = {
+      "small pages on PostgreSQL": {
+        systems: "postgres",
+        table: orders,
+        workload: { ...smallPages, ...(effort.share < 1 && { keys: 10 }) },
+        duration: "2s",
+      },
+      "a hot row without standbys": {
+        systems: "postgres:on",
+        workload: { rate: rate / 2, keys: 1 },
+        ...crashStandbys(20),
+      },
+      "many rows without standbys": {
+        systems: "postgres:on",
+        workload: { rate },
+        ...crashStandbys(30),
+      },
+      "initial items on Cassandra": {
+        systems: "cassandra",
+        table: {},
+        workload: { keys: `zipf:0.99:${keys}` },
+        duration: "2s",
+      },
+    };
+    const folder = mkdtempSync(join(tmpdir(), "quorate-bench-"));
+    const path = join(folder, "scenario.json");
+    try {
+      return Object.entries(files).flatMap(([name, file]) => {
+        writeFileSync(path, JSON.stringify(file));
+        return measureCommand(
+          { name, args: [...toArguments("run --seed 1 --jobs 1"), path] },
+          effort,
+        );
+      });
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
+  },
 };
 
 export const jobs: Benchmark = {

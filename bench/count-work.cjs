@@ -2,6 +2,7 @@
  * Usage: node --require ./bench/count-work.cjs dist/cli/main.js COMMAND... --jobs 1
  *
  * Prints a command's function calls and allocated bytes as the last line of its standard error.
+ * With COUNT_STEPS=1, it adds the steps: how often the busiest block of each function ran.
  */
 
 const { Session } = require("node:inspector");
@@ -12,10 +13,11 @@ Reflect.deleteProperty(require("node:zlib"), "crc32");
 // Optimized code allocates less, and the moment at which it is ready depends on the machine.
 setFlagsFromString("--no-maglev --no-turbofan");
 
+const countsSteps = process.env.COUNT_STEPS === "1";
 const inspector = new Session();
 inspector.connect();
 inspector.post("Profiler.enable");
-inspector.post("Profiler.startPreciseCoverage", { callCount: true });
+inspector.post("Profiler.startPreciseCoverage", { callCount: true, detailed: countsSteps });
 const profiler = new GCProfiler();
 const initialBytes = getHeapStatistics().used_heap_size;
 profiler.start();
@@ -39,6 +41,9 @@ process.on("exit", () => {
       // A single recorder is too small a part of all calls to show in their total.
       observerCalls: countCalls(/^on(Step|Note|Mark|Message)\d*$/),
       bytes: growth + sum(freed),
+      ...(countsSteps && {
+        steps: sum(called.map(({ ranges }) => Math.max(...ranges.map(({ count }) => count)))),
+      }),
     };
     console.error(JSON.stringify(counts));
   });

@@ -1,35 +1,12 @@
 /** The work gate. Unlike times, these counts are the same on a slow or busy machine. */
 
-import { spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { fileURLToPath } from "node:url";
-import test, { type ExecutionContext } from "ava";
-import { installedPackage, root } from "../scripts/paths.js";
-import { findPinnedNode } from "../scripts/requirements.js";
-
-type Counts = Record<string, number>;
+import { readFileSync, writeFileSync } from "node:fs";
+import test from "ava";
+import { type Counts, countWork } from "./count-work.test-helper.ts";
 
 const file = new URL("work-counts.json", import.meta.url);
 const committed: { commands: Record<string, Counts> } = JSON.parse(readFileSync(file, "utf8"));
 const tags = "[check] [needs pinned-node]";
-
-function countWork(t: ExecutionContext, command: string, preload = ""): Counts {
-  const cwd = mkdtempSync(join(tmpdir(), "quorate-work-"));
-  t.teardown(() => rmSync(cwd, { recursive: true }));
-  writeFileSync(join(cwd, "preload.cjs"), preload);
-  const args = [
-    // The default size depends on the machine's memory.
-    ...["--min-semi-space-size=64", "--max-semi-space-size=64"],
-    ...["--require=./preload.cjs", `--require=${join(import.meta.dirname, "count-work.cjs")}`],
-    join(installedPackage ?? fileURLToPath(root), "dist/cli/main.js"),
-    ...`${command} --jobs 1`.split(" "),
-  ];
-  const { status, stderr } = spawnSync(findPinnedNode()!, args, { cwd, env: {}, encoding: "utf8" });
-  t.is(status, 0, stderr);
-  return JSON.parse(stderr.trimEnd().split("\n").at(-1)!);
-}
 
 /** A lower count fails too, because a gain that is not committed would hide the next regression. */
 const listChanges = (before: Counts, after: Counts) =>
@@ -40,7 +17,7 @@ const listChanges = (before: Counts, after: Counts) =>
 
 for (const command of Object.keys(committed.commands)) {
   test.serial(`${command} does the committed amount of work ${tags}`, (t) => {
-    const counts = countWork(t, command);
+    const { counts } = countWork(t, command);
     t.log(JSON.stringify(counts));
     if (process.env.UPDATE_WORK === "1") {
       committed.commands[command] = counts;
@@ -54,15 +31,10 @@ for (const command of Object.keys(committed.commands)) {
 
 for (const recorder of ["startHistory(assembled)", "recordFingerprint()"]) {
   test.serial(`the gate fails with a second ${recorder} ${tags}`, (t) => {
-    const addRecorder = `
-      const { prototype } = require("node:module");
-      const compile = prototype._compile;
-      prototype._compile = function (text, ...rest) {
-        return compile.call(this, text.replace(/\\[history,\\s*unsent,/, "$&${recorder},"), ...rest);
-      };`;
+    const edit = [/\[history,\s*unsent,/, `$&${recorder},`] as const;
     const [command, counts] = Object.entries(committed.commands)[0]!;
     // Only calls are compared, because editing the bundle allocates a copy of it.
-    t.regex(listChanges(counts, countWork(t, command, addRecorder)).join(), /calls \+/i);
+    t.regex(listChanges(counts, countWork(t, command, { edit }).counts).join(), /calls \+/i);
   });
 }
 

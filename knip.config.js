@@ -7,6 +7,7 @@ export default {
     "cli/catalog/write-index.ts",
     "cli/commands/site/playground/worker.ts",
     "cli/library-cache.ts",
+    "cli/terminal/progress-thread.ts",
     "cli/worker.ts",
     "cli/test/fixtures/*.ts",
     "scripts/real-servers/worker.ts",

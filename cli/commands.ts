@@ -12,6 +12,8 @@ export interface ListedCommand {
   readonly mainOptions?: string;
   /** Standard output is not prose, so its lines are never wrapped. */
   readonly printsData?: true;
+  /** A terminal shows a progress line while the command runs, unless `--quiet` is given. */
+  readonly showsProgress?: true;
   load(): Promise<CommandFactory>;
 }
 
@@ -24,6 +26,7 @@ export const commands: readonly ListedCommand[] = [
   },
   {
     name: "run",
+    showsProgress: true,
     mainOptions: "seed seeds set vary system faults duration rate metrics out json verbose",
     group: "Run scenarios",
     summary: "run a scenario, check it and write a report",
@@ -31,6 +34,7 @@ export const commands: readonly ListedCommand[] = [
   },
   {
     name: "compare",
+    showsProgress: true,
     mainOptions: "systems faults set seed seeds duration rate pacelc out json verbose",
     group: "Run scenarios",
     summary: "send the same requests and faults to several databases and compare them",
@@ -44,6 +48,7 @@ export const commands: readonly ListedCommand[] = [
   },
   {
     name: "plan",
+    showsProgress: true,
     mainOptions:
       "table workload rate writes item-bytes keys duration wcu rcu max-throttled max-cost json",
     group: "Run scenarios",
@@ -52,6 +57,7 @@ export const commands: readonly ListedCommand[] = [
   },
   {
     name: "advise",
+    showsProgress: true,
     mainOptions: "table workload rate writes item-bytes keys duration max-throttled prices json",
     group: "Run scenarios",
     summary: "recommend a DynamoDB configuration for a workload",
@@ -59,6 +65,7 @@ export const commands: readonly ListedCommand[] = [
   },
   {
     name: "fuzz",
+    showsProgress: true,
     mainOptions: "time seeds first-seed keep-going faults jobs bug set out json quiet",
     group: "Search for bugs",
     summary: "search for bugs with random configurations, workloads and faults",
@@ -66,6 +73,7 @@ export const commands: readonly ListedCommand[] = [
   },
   {
     name: "sweep",
+    showsProgress: true,
     mainOptions: "seeds vary baseline set system faults duration jobs out json verbose",
     group: "Search for bugs",
     summary: "run scenarios with many seeds in parallel; an interrupted sweep resumes",
@@ -73,6 +81,7 @@ export const commands: readonly ListedCommand[] = [
   },
   {
     name: "explore",
+    showsProgress: true,
     mainOptions: "machines operations writes delays crashes drops bug set depth states json",
     group: "Search for bugs",
     summary: "try every event ordering in a small replica group, up to a bound",
@@ -80,6 +89,7 @@ export const commands: readonly ListedCommand[] = [
   },
   {
     name: "bugs",
+    showsProgress: true,
     group: "Search for bugs",
     summary: "inject every known bug, and show which check catches it and how quickly",
     load: async () => (await import("./commands/bugs/bugs.ts")).bugsCommand,
@@ -98,12 +108,14 @@ export const commands: readonly ListedCommand[] = [
   },
   {
     name: "replay",
+    showsProgress: true,
     group: "Investigate a run",
     summary: "repeat a recorded run and verify that every event matches",
     load: async () => (await import("./commands/replay/replay.ts")).replayCommand,
   },
   {
     name: "shrink",
+    showsProgress: true,
     mainOptions: "seed bug set system faults for case property out json",
     group: "Investigate a run",
     summary: "reduce a failing run to the fewest requests and faults that still fail",
@@ -125,6 +137,7 @@ export const commands: readonly ListedCommand[] = [
   },
   {
     name: "export",
+    showsProgress: true,
     printsData: true,
     group: "Investigate a run",
     summary: "convert a stored run for other checkers and visualizers",
@@ -151,6 +164,7 @@ export const commands: readonly ListedCommand[] = [
   },
   {
     name: "film",
+    showsProgress: true,
     mainOptions: "seed case incident set system faults duration out",
     group: "Write pages",
     summary: "write a step-by-step, full-screen animation of a run",
@@ -158,6 +172,7 @@ export const commands: readonly ListedCommand[] = [
   },
   {
     name: "site",
+    showsProgress: true,
     group: "Write pages",
     summary: "build a static site with a tour, all reports, the documentation and a playground",
     load: async () => (await import("./commands/site/site.ts")).siteCommand,
@@ -170,6 +185,7 @@ export const commands: readonly ListedCommand[] = [
   },
   {
     name: "validate",
+    showsProgress: true,
     group: "Other commands",
     summary: "compare simulated results with published measurements",
     load: async () => (await import("./commands/validate/validate.ts")).validateCommand,

@@ -15,6 +15,7 @@ import { describeSystemError, isSystemError, UsageError } from "./process/usage-
 import { formatVersion, readVersion } from "./process/version.ts";
 import type { Io } from "./terminal/io.ts";
 import { printable, withoutPasswords } from "./terminal/printable.ts";
+import { withProgress } from "./terminal/progress.ts";
 import { withWordWrap } from "./terminal/word-wrap.ts";
 
 /**
@@ -24,10 +25,11 @@ import { withWordWrap } from "./terminal/word-wrap.ts";
 export async function main(args: readonly string[], given: Io): Promise<ExitCode> {
   const printsData =
     hasFlag(args, "--json") || commands.find(({ name }) => name === args[0])?.printsData;
-  const out = printsData ? given.out : withWordWrap(given.out);
-  const io = { ...given, out, err: withWordWrap(given.err) };
+  const { io: shared, ...progress } = withProgress(given);
+  const out = printsData ? shared.out : withWordWrap(shared.out);
+  const io = { ...shared, out, err: withWordWrap(shared.err) };
   try {
-    return await dispatch(args, io);
+    return await dispatch(args, io, progress.start);
   } catch (error) {
     if (error instanceof CommanderError) return exitCode.holds; // The user requested help or the version.
     const cause = error instanceof OwnCrash ? error.cause : error;
@@ -49,10 +51,16 @@ export async function main(args: readonly string[], given: Io): Promise<ExitCode
     }
     io.err.write(withoutPasswords(formatCrashReport(error, args)));
     return exitCode.crash;
+  } finally {
+    progress.stop();
   }
 }
 
-async function dispatch(args: readonly string[], io: Io): Promise<ExitCode> {
+async function dispatch(
+  args: readonly string[],
+  io: Io,
+  startProgress: () => void,
+): Promise<ExitCode> {
   let code: ExitCode = exitCode.holds;
   const program = createCommand(
     io,
@@ -90,7 +98,11 @@ async function dispatch(args: readonly string[], io: Io): Promise<ExitCode> {
     program.addCommand(added.helpGroup(showsAll ? `${group}:` : "Commands:"));
   }
   program.commandsGroup("Other commands:").helpCommand("help [command]", "show help for a command");
-  program.hook("preAction", (_, command) => applyParametersToScenarios(io, command));
+  program.hook("preAction", (_, command) => {
+    if (commands.find(({ name }) => name === chosen)?.showsProgress && !command.opts().quiet)
+      startProgress();
+    return applyParametersToScenarios(io, command);
+  });
   await program.parseAsync(commandLine, { from: "user" });
   return code;
 }

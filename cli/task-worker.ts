@@ -17,10 +17,13 @@ const factories: Readonly<Record<TaskAssignment["kind"], () => Promise<RunnerFac
   bugs: async () => (await import("./commands/bugs/bug-tasks.ts")).loadBugRunner,
 };
 
-export async function performAssignment(assignment: TaskAssignment): Promise<void> {
+export async function performAssignment(
+  assignment: TaskAssignment,
+  showProgress?: Io["showProgress"],
+): Promise<void> {
   const { kind, input, port } = assignment;
   const createRunner = await factories[kind]();
-  const run = await createRunner(createWorkerIo(assignment), input as never);
+  const run = await createRunner({ ...createWorkerIo(assignment), showProgress }, input as never);
   const unfinished = new Set<number>();
   let onFinished = (): void => {};
   async function perform(index: number, release: () => void): Promise<void> {

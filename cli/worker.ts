@@ -3,6 +3,9 @@
 import { runUnit, type WorkerTask } from "./commands/sweep/run-unit.ts";
 import { type ShrinkTask, shrinkUnit } from "./commands/sweep/shrink-unit.ts";
 import type { TaskAssignment } from "./parallel/task-list.ts";
+import { reportWorkerProgress } from "./terminal/progress.ts";
+
+const showProgress = reportWorkerProgress();
 
 export default async function perform(
   task: WorkerTask | ShrinkTask | TaskAssignment,
@@ -10,5 +13,5 @@ export default async function perform(
   if ("failure" in task) return shrinkUnit(task);
   if (!("port" in task)) return runUnit(task);
   const { performAssignment } = await import("./task-worker.ts");
-  return performAssignment(task);
+  return performAssignment(task, showProgress);
 }

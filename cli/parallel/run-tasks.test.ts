@@ -12,7 +12,6 @@ import { createTestCli } from "../commands.test-helper.ts";
 import { memoryIo } from "../memory-io.test-helper.ts";
 import { readClaimIds } from "../options/claim-ids.ts";
 import type { Io } from "../terminal/io.ts";
-import { createProgress } from "../terminal/progress.ts";
 import perform from "../worker.ts";
 import { runTasks } from "./run-tasks.ts";
 import type { TaskList } from "./task-list.ts";
@@ -97,7 +96,7 @@ test("a worker evaluates claims as the main thread does", async (t) => {
   const io = memoryIo({ directory: ".", scenarios: fixtures });
   const flags = { seeds: "2..3", maxEvents: "500", report: true, color: false };
   const plans = planClaims(io, readClaimIds(["W2,F3"]), await loadAllScenarios(io), flags);
-  const tasks = listClaimTasks(io, plans, createProgress(io, false));
+  const tasks = listClaimTasks(io, plans);
   const results = Array.from({ length: tasks.count }, (_, index) => tasks.run(index));
   t.true(results.length >= 4);
   t.deepEqual(await performAsWorker(io, tasks), toReports(results));
@@ -112,7 +111,7 @@ test("a worker compares systems as the main thread does", async (t) => {
     color: false,
   });
   const { input } = request;
-  const own = compareWithSeed(request, 7, () => {});
+  const own = compareWithSeed(request, 7);
   const columns = await performAsWorker(io, { kind: "columns", input, count: 2 });
   t.deepEqual(columns, toReports(own.systems));
   const sweep = { input, orders: [{ scenario: input.name, seed: 7 }] };

@@ -19,6 +19,8 @@ export interface Io {
    * on a busy and an idle machine. Without it, `now` is used.
    */
   readCpuTime?(): number;
+  /** Names the current task in the progress line, or removes the name. Absent without a terminal. */
+  readonly showProgress?: ((title?: string) => void) | undefined;
   /** Returns a random seed for runs that do not specify one. */
   drawSeed(): number;
   /**

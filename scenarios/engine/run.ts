@@ -10,6 +10,7 @@ import type { Measures } from "../../properties/results/measure.ts";
 import type { RunRecording } from "../../properties/results/run-result.ts";
 import type { History } from "../../sim/client/history.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
+import { runActivity } from "../../sim/kernel/activity.ts";
 import type { Observer } from "../../sim/kernel/observer.ts";
 import type { Scratch } from "../../sim/kernel/scratch.ts";
 import type { Trace } from "../../sim/kernel/trace/trace.ts";
@@ -213,10 +214,14 @@ export function planRun(
         skipsMetrics,
         scratch: options.scratch,
         onlyOnce: true,
+        progressName: cases.length > 1 ? `${name} (${index + 1} of ${cases.length})` : name,
         ...(options.onMeasured && { onMeasured: options.onMeasured }),
         testCauses:
           (options.testsCauses ?? options.record)
-            ? (result) => testCauses(cases[index]!, result, options)
+            ? (result) =>
+                runActivity({ phase: "testing causes" }, () =>
+                  testCauses(cases[index]!, result, options),
+                )
             : undefined,
         deadline: chooseDeadline(scenario, chosen, input.changes),
         observers: observe(assembled),

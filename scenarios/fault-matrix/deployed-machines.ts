@@ -2,6 +2,7 @@
 
 import { getSystemChecks } from "../../properties/contracts/system-checks.ts";
 import { toDisplayName } from "../../properties/results/display-names.ts";
+import { runActivity } from "../../sim/kernel/activity.ts";
 import { createSimulation } from "../../sim/kernel/simulation.ts";
 import { at, type Duration } from "../../sim/kernel/time.ts";
 import type { Assembled } from "../engine/runner/prepare/assemble.ts";
@@ -35,7 +36,7 @@ export function listDeployedMachines(assembled: Assembled, time: Duration): Depl
       },
     ],
   });
-  simulation.runUntil(at(time));
+  runActivity({ phase: "finding fault targets", until: time }, () => simulation.runUntil(at(time)));
   const instances = [...new Set([...placements.map(({ role }) => role), ...hostable])].flatMap(
     (role) =>
       simulation.world.instancesOf(role).map(({ machine, address, state }) => {

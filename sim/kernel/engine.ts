@@ -1,5 +1,6 @@
 /** The event loop, which takes the next event and dispatches it by kind. */
 
+import { reportPosition } from "./activity.ts";
 import { InvariantViolation } from "./assert.ts";
 import type { Delivery } from "./delivery.ts";
 import type { EventDispatcher } from "./event-dispatcher.ts";
@@ -40,6 +41,8 @@ export class Engine {
   private nextLimitCheck: number;
   /** The virtual time of the last limit check, or -1 before the first. */
   private lastLimitCheckAt = -1;
+  /** The event count of the next limit check or progress report, so that an event tests only one. */
+  private nextPause = 0;
 
   constructor(parts: EngineParts) {
     this.parts = parts;
@@ -93,7 +96,13 @@ export class Engine {
     const { run } = this.parts;
     run.now = time as SimTime;
     this.handle(run.pending.queue.pop());
-    if (run.events > this.nextLimitCheck) this.checkLimits();
+    if (run.events > this.nextPause) this.pause();
+  }
+
+  private pause(): void {
+    const { now, events } = this.parts.run;
+    if (events > this.nextLimitCheck) this.checkLimits();
+    this.nextPause = Math.min(this.nextLimitCheck, reportPosition(now, events));
   }
 
   /**

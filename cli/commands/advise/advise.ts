@@ -31,7 +31,6 @@ import { displayPath, type InputFile, isFolder, readInputFile } from "../../run-
 import { restoreWarnings } from "../../tables/stored-table.ts";
 import type { Io } from "../../terminal/io.ts";
 import { printableJson } from "../../terminal/printable.ts";
-import { createProgress } from "../../terminal/progress.ts";
 import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../command.ts";
 import { loadStoredScenario } from "../replay/stored-version.ts";
@@ -88,10 +87,9 @@ export const adviseCommand: CommandFactory = (io, done) =>
       const { maxThrottled } = readTargets(flags);
       const { scenario, parameters, input, notes } = await readAdviceRequest(io, source, flags);
       const prices = flags.prices === undefined ? undefined : readPrices(io, flags.prices);
-      const progress = createProgress(io, true);
       let result: ReturnType<typeof computeAdvice>;
       try {
-        const onTrial = (trialDescription: string): void => progress.show(() => trialDescription);
+        const onTrial = (trialDescription: string): void => io.showProgress?.(trialDescription);
         const options = { maxThrottled, onTrial, skipsLatency: !flags.json };
         result = computeAdvice(
           { ...toPlanOptions({ parameters, input, prices }), ...options },
@@ -99,7 +97,7 @@ export const adviseCommand: CommandFactory = (io, done) =>
           { priceFile: flags.prices, scenario },
         );
       } finally {
-        progress.done();
+        io.showProgress?.();
       }
       const { table } = result;
       const inputNotes = [

@@ -12,7 +12,6 @@ import { watchInterruption } from "../../process/interruption.ts";
 import { UsageError } from "../../process/usage-error.ts";
 import type { Io } from "../../terminal/io.ts";
 import { printableJson } from "../../terminal/printable.ts";
-import { createProgress } from "../../terminal/progress.ts";
 import { createPaint, getOutputWidth, type Paint, renderVerdict } from "../../terminal/terminal.ts";
 import {
   type CommandFactory,
@@ -155,7 +154,6 @@ async function searchForBugs(
   maxSeeds: number,
   { swarm, explore, shrink, quiet, json }: Flags,
 ): Promise<readonly SearchedBug[]> {
-  const progress = createProgress(io, !quiet);
   const searchLimits = {
     most: maxSeeds,
     searches: searchesPerBug,
@@ -172,14 +170,13 @@ async function searchForBugs(
     reports.push({ ...report, bug: listed.name, listed });
     const [falseAlarm] = report.falseAlarms;
     if (!quiet && (falseAlarm !== undefined || report.reproduction.seeds === null)) {
-      progress.done();
       const problem =
         falseAlarm === undefined ? "not caught" : `${falseAlarm} fails even without the bug`;
       (json ? io.err : io.out).write(`${listed.name}: ${problem}\n`);
     }
-    progress.show(() => `${reports.length} of ${bugs.length} done, last: ${listed.name}`);
+    io.showProgress?.(`${reports.length} of ${bugs.length} done, last: ${listed.name}`);
   }
-  progress.done();
+  io.showProgress?.();
   return reports;
 }
 

@@ -4,7 +4,6 @@ import type { ComparedSystem } from "../../../properties/results/comparison-resu
 import { type ColumnPlan, compare, planComparison } from "../../../scenarios/comparison/compare.ts";
 import { decideComparison } from "../../../scenarios/comparison/expectations.ts";
 import { planTradeOffs } from "../../../scenarios/comparison/trade-offs.ts";
-import type { Progress as RunProgress } from "../../../scenarios/engine/run.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { parseChanges } from "../../options/settings.ts";
 import { runTasks } from "../../parallel/run-tasks.ts";
@@ -14,7 +13,6 @@ import { UsageError } from "../../process/usage-error.ts";
 import { removeIfEmpty } from "../../run-store/output-folder.ts";
 import type { SeedRange } from "../../run-store/replay-command.ts";
 import type { Io } from "../../terminal/io.ts";
-import { createProgress, type Progress } from "../../terminal/progress.ts";
 import type { SweepUnit } from "../sweep/plan.ts";
 import { scheduleRuns } from "../sweep/scheduler.ts";
 import { createEmptyLine, type SeedLine } from "../sweep/seed-line.ts";
@@ -35,16 +33,11 @@ export async function runColumns<Result>(
   request: CompareRequest,
   planner: Planner<Result>,
 ): Promise<Result> {
-  const progress = createProgress(io, true);
-  try {
-    const { count, run, finish } = planColumns(request, planner, progress.show);
-    const tasks = { kind: "columns", input: request.input, count, run } as const;
-    const columns: ComparedSystem[] = [];
-    for await (const column of runTasks(io, request.parallelism, tasks)) columns.push(column);
-    return finish(columns);
-  } finally {
-    progress.done();
-  }
+  const { count, run, finish } = planColumns(request, planner);
+  const tasks = { kind: "columns", input: request.input, count, run } as const;
+  const columns: ComparedSystem[] = [];
+  for await (const column of runTasks(io, request.parallelism, tasks)) columns.push(column);
+  return finish(columns);
 }
 
 export async function loadColumnRunner(
@@ -52,7 +45,7 @@ export async function loadColumnRunner(
   input: CompareInput,
 ): Promise<TaskRunner<ComparedSystem>> {
   const planner: Planner<unknown> = input.flags.pacelc ? planTradeOffs : planComparison;
-  return planColumns(await loadComparison(io, input), planner, () => {}).run;
+  return planColumns(await loadComparison(io, input), planner).run;
 }
 
 /** Runs a sweep with one comparison for each seed. `discard` removes its journal. */
@@ -96,7 +89,7 @@ const createSeedRunner =
   (request: CompareRequest, units: readonly SweepUnit[]): TaskRunner<SeedLine> =>
   (index) => {
     const unit = units[index]!;
-    const { systems, ...header } = compareWithSeed(request, unit.seed, () => {});
+    const { systems, ...header } = compareWithSeed(request, unit.seed);
     // Only the report of a single seed needs the time series and the whole result.
     const reduced = systems.map(({ result: _, ...each }) => ({ ...each, course: [] }));
     const comparison = { ...header, systems: reduced };
@@ -104,29 +97,21 @@ const createSeedRunner =
   };
 
 /** Runs all columns of one seed on this thread. */
-export const compareWithSeed = (request: CompareRequest, seed: number, show: Progress["show"]) =>
+export const compareWithSeed = (request: CompareRequest, seed: number) =>
   withCliErrors(request, seed, () =>
-    compare(request.scenario, request.contenders, createOptions(request, seed, show)),
+    compare(request.scenario, request.contenders, { ...request.options, seed }),
   );
 
 function planColumns<Result>(
   request: CompareRequest,
   planner: Planner<Result>,
-  show: Progress["show"],
 ): ColumnPlan<Result> {
   const { scenario, contenders, seed } = request;
   const plan = withCliErrors(request, seed, () =>
-    planner(scenario, contenders, createOptions(request, seed, show)),
+    planner(scenario, contenders, { ...request.options, seed }),
   );
   return { ...plan, run: (index) => withCliErrors(request, seed, () => plan.run(index)) };
 }
-
-const createOptions = ({ options }: CompareRequest, seed: number, show: Progress["show"]) => ({
-  ...options,
-  seed,
-  onProgress: (name: string, { virtualTime, until }: RunProgress) =>
-    show(() => `${name}: ${formatSeconds(virtualTime)} of ${formatSeconds(until)} s simulated`),
-});
 
 /**
  * @throws UsageError if the scenario cannot be deployed on a system
@@ -143,5 +128,3 @@ function withCliErrors<Result>(request: CompareRequest, seed: number, work: () =
     throw new OwnCrash(error, formatCompareReplay(request, "--seed", String(seed)));
   }
 }
-
-const formatSeconds = (micros: number): string => (micros / 1e6).toFixed(1);

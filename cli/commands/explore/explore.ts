@@ -10,7 +10,6 @@ import { type ExitCode, exitCode } from "../../process/exit-code.ts";
 import { OwnCrash } from "../../process/own-crash.ts";
 import type { Io } from "../../terminal/io.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
-import { createProgress } from "../../terminal/progress.ts";
 import {
   createPaint,
   type Field,
@@ -93,20 +92,19 @@ disk page reads complete immediately.`;
 
 function runExploration(io: Io, request: ExploreRequest): ExitCode {
   const { group, options, flags } = request;
-  const progress = createProgress(io, !flags.quiet && !flags.json);
   const startTime = io.now().getTime();
   let exploration: Exploration;
   try {
     exploration = explore(group, options, ({ states, depth, left }) => {
-      progress.show(() => {
-        const statesPerSecond = (states / Math.max(1, io.now().getTime() - startTime)) * 1_000;
-        return `${countText(states)} states, depth ${depth}, ${countText(left)} left at this depth, ${countText(statesPerSecond)} states/s`;
-      });
+      const statesPerSecond = (states / Math.max(1, io.now().getTime() - startTime)) * 1_000;
+      io.showProgress?.(
+        `${countText(states)} states, depth ${depth}, ${countText(left)} left at this depth, ${countText(statesPerSecond)} states/s`,
+      );
     });
   } catch (error) {
     throw new OwnCrash(error, request.replay);
   } finally {
-    progress.done();
+    io.showProgress?.();
   }
   const { unchecked = request.unchecked } = exploration;
   if (unchecked !== undefined) exploration = { ...exploration, unchecked };

@@ -12,7 +12,6 @@ import {
 import { type RunOptions, type RunOutput, runScenario } from "../../../scenarios/engine/run.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
-import { lengthText } from "../../../sim/parts/text/number-text.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { type SystemFlag, withSystemSuffix } from "../../catalog/system-suffix.ts";
 import { toFileNamePart } from "../../catalog/user-scenario/path.ts";
@@ -31,7 +30,6 @@ import { displayPath } from "../../run-store/store.ts";
 import { listInputPaths } from "../../run-store/stored-inputs.ts";
 import type { Io } from "../../terminal/io.ts";
 import { printable } from "../../terminal/printable.ts";
-import { createProgress } from "../../terminal/progress.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../command.ts";
 import { selectCase } from "../export/content.ts";
 import { loadStoredRequest, repeatExactly } from "../replay/replay-run.ts";
@@ -116,7 +114,7 @@ function nameOtherIncident({ recording }: RunOutput, { animation }: AnimationInp
 
 async function runStored(io: Io, stored: StoredArgument, { incident }: Flags) {
   const request = await loadStoredRequest(io, stored);
-  return { scenario: request.scenario, output: repeatExactly(io, stored, request, incident) };
+  return { scenario: request.scenario, output: repeatExactly(stored, request, incident) };
 }
 
 async function runNamed(io: Io, name: string, flags: Flags) {
@@ -134,29 +132,23 @@ async function runNamed(io: Io, name: string, flags: Flags) {
   });
   return {
     scenario,
-    output: run(io, scenario, { seed: parameters.seed, changes, incident: flags.incident }),
+    output: run(scenario, { seed: parameters.seed, changes, incident: flags.incident }),
   };
 }
 
 function run(
-  io: Io,
   scenario: Scenario,
   options: Pick<RunOptions, "seed" | "changes" | "incident">,
 ): RunOutput {
-  const progress = createProgress(io, true);
   try {
     return runScenario(scenario, {
       ...options,
       mode: "fast",
       record: true,
       scratch: scratchFile(),
-      onProgress: ({ virtualTime, until }) =>
-        progress.show(() => `${lengthText(virtualTime)} of ${lengthText(until)}`),
     });
   } catch (error) {
     throw new OwnCrash(error, `npx quorate film ${scenario.name} --seed ${options.seed}`);
-  } finally {
-    progress.done();
   }
 }
 

@@ -11,7 +11,6 @@ import { formatVersion, readVersion } from "../../process/version.ts";
 import { replayCommand } from "../../run-store/replay-command.ts";
 import type { RunFile } from "../../run-store/run-file.ts";
 import type { Io } from "../../terminal/io.ts";
-import { createProgress } from "../../terminal/progress.ts";
 import { createRunOptions } from "../run/run-request.ts";
 import { readOutcome, type StoredOutcome } from "../stored/stored-outcome.ts";
 import { type PairedCases, pairCases } from "./case-pairs.ts";
@@ -69,39 +68,31 @@ type StoredRequest = Awaited<ReturnType<typeof loadStoredRequest>>;
 
 /** @throws UsageError if the result is not the stored run */
 export function repeatExactly(
-  io: Io,
   stored: StoredArgument,
   request: StoredRequest,
   incident?: string,
 ): RunOutput {
-  const rerun = runAgain(io, request, true, incident);
+  const rerun = runAgain(request, incident);
   const { identical, sentence } = compareWithRecording(stored, rerun);
   if (identical) return rerun.output;
   throw new UsageError(`the stored run cannot be repeated. ${sentence.replace(/\.$/, "")}`);
 }
 
 export function runAgain(
-  io: Io,
   { scenario, input, parameters: run }: StoredRequest,
-  showProgress: boolean,
   incident?: string,
 ): Rerun {
   const { options } = createRunOptions({ parameters: run, input }, run.seed, true);
-  const progress = createProgress(io, showProgress);
   try {
     const output = runScenario(scenario, {
       ...options,
       ...getReleaseAdapter(run).runOptions,
       incident,
       scratch: scratchFile(),
-      onProgress: ({ caseName, virtualTime, until }) =>
-        progress.show(() => `${caseName}: ${((100 * virtualTime) / until).toFixed(0)} %`),
     });
     return { output, input };
   } catch (error) {
     throw new OwnCrash(error, replayCommand(run));
-  } finally {
-    progress.done();
   }
 }
 

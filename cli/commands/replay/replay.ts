@@ -87,7 +87,7 @@ export const replayCommand: CommandFactory = (io, done) =>
       if (stored.run.cases.length === 0)
         throw new UsageError('the run file is corrupt: "cases" is empty');
       if (flags.writeFiles) checkFolder(io, dirname(file));
-      const { outcome, rerun } = await replayRun(io, stored, !flags.quiet);
+      const { outcome, rerun } = await replayRun(io, stored);
       if (flags.writeFiles && rerun && outcome.identical) writeMissingFiles(io, file, rerun);
       else if (flags.writeFiles) io.err.write("no files were written, because the run differs\n");
       io.out.write(
@@ -99,11 +99,10 @@ export const replayCommand: CommandFactory = (io, done) =>
 async function replayRun(
   io: Io,
   stored: StoredArgument,
-  showProgress: boolean,
 ): Promise<{ readonly outcome: ReplayOutcome; readonly rerun?: Rerun }> {
   const { file, run, edited } = stored;
   try {
-    const rerun = runAgain(io, await loadStoredRequest(io, stored), showProgress);
+    const rerun = runAgain(await loadStoredRequest(io, stored));
     return { rerun, outcome: compareWithRecording(stored, rerun) };
   } catch (error) {
     if (edited) throw error;

@@ -9,6 +9,7 @@ import {
 } from "../../../scenarios/engine/run.ts";
 import { estimateRunSize } from "../../../scenarios/engine/run-size.ts";
 import type { CaseRun } from "../../../scenarios/engine/runner/run-case.ts";
+import { reportActivity } from "../../../sim/kernel/activity.ts";
 import { decodeTrace, encodeTrace } from "../../../sim/kernel/trace/trace-codec.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { isCodeFile } from "../../catalog/user-scenario/path.ts";
@@ -50,9 +51,9 @@ const workloadShare = 0.75;
 /** Lets the caller do other work during a run, and end the run. */
 export interface RunControl {
   /** Makes the run throw an error at its next pause. */
-  readonly interruption: AbortSignal | undefined;
+  readonly interruption?: AbortSignal | undefined;
   /** The run calls this and waits at each step of a case on this thread. */
-  pause(caseIndex: number, workloadDone: number): Promise<void> | undefined;
+  pause?(): Promise<void>;
 }
 
 /** Gives the same output as `runScenario`, with any number of jobs. */
@@ -141,7 +142,7 @@ async function runCaseTask(
   let step = await advance();
   while (!step.done) {
     if ("workloadDone" in step.value) {
-      await control?.pause(index, step.value.workloadDone);
+      await control?.pause?.();
       control?.interruption?.throwIfAborted();
       await thread?.reportProgress?.(step.value.workloadDone * workloadShare);
       step = await advance();
@@ -150,7 +151,10 @@ async function runCaseTask(
     publishMetrics(slots[index]!, step.value.measures);
     const earlierMetrics = new Map<string, Measures>();
     for (const [earlierIndex, slot] of slots.slice(0, index).entries()) {
-      if (!isPublished(slot)) thread?.release();
+      if (!isPublished(slot)) {
+        reportActivity(undefined);
+        thread?.release();
+      }
       earlierMetrics.set(plan.cases[earlierIndex]!.chosen.name ?? "", await readMetrics(slot));
     }
     step = await advance(earlierMetrics);

@@ -15,7 +15,6 @@ import { runTasks } from "../../parallel/run-tasks.ts";
 import type { SeedRange } from "../../run-store/replay-command.ts";
 import { displayPath } from "../../run-store/store.ts";
 import type { Io } from "../../terminal/io.ts";
-import { createProgress } from "../../terminal/progress.ts";
 import {
   type ClaimEvidence,
   type ClaimMetric,
@@ -87,14 +86,12 @@ export async function evaluateClaims(
   plans: readonly ClaimRunPlan[],
   parallelism: Parallelism,
 ): Promise<ClaimsEvaluation> {
-  const progress = createProgress(io, !plans[0]?.request.flags.quiet);
   try {
     const completedPlans: CompletedPlan[] = [];
     let results: RunResult[] = [];
-    const tasks = listClaimTasks(io, plans, progress);
+    const tasks = listClaimTasks(io, plans);
     for await (const { result, notes } of runTasks(io, parallelism, tasks)) {
       if (notes !== "") {
-        progress.done();
         io.err.write(notes);
       }
       const plan = plans[completedPlans.length]!;
@@ -105,7 +102,7 @@ export async function evaluateClaims(
     }
     return collectResults(io, selected, completedPlans);
   } finally {
-    progress.done();
+    io.showProgress?.();
   }
 }
 

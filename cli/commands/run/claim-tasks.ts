@@ -6,7 +6,6 @@ import { applyScenarioOptions } from "../../options/scenario-options.ts";
 import type { TaskList, TaskRunner } from "../../parallel/task-list.ts";
 import type { SeedRange } from "../../run-store/replay-command.ts";
 import type { Io } from "../../terminal/io.ts";
-import type { Progress } from "../../terminal/progress.ts";
 import type { RunRequest } from "./run-request.ts";
 import { runSeed } from "./run-seed.ts";
 import { storeRun } from "./store-run.ts";
@@ -29,22 +28,15 @@ type PortablePlan = ClaimRunPlan<Omit<RunRequest, "scenario">>;
 
 export const countSeeds = ({ seeds }: PortablePlan): number => seeds.last - seeds.first + 1;
 
-export function listClaimTasks(
-  io: Io,
-  plans: readonly ClaimRunPlan[],
-  progress: Progress,
-): TaskList<ClaimRun> {
+export function listClaimTasks(io: Io, plans: readonly ClaimRunPlan[]): TaskList<ClaimRun> {
   return {
     kind: "claims",
     input: plans.map(({ request: { scenario: _, ...request }, ...plan }) => ({ ...plan, request })),
     count: plans.reduce((sum, plan) => sum + countSeeds(plan), 0),
     run(index) {
       const { position, seed } = locateTask(plans, index);
-      const plan = plans[position]!;
-      const label = `${plan.request.scenario.name} (${position + 1} of ${plans.length})`;
-      return runPlan(io, plan, seed, (text) =>
-        progress.show(() => `${label}, seed ${seed}, ${text()}`),
-      );
+      io.showProgress?.(formatTitle(plans, position, seed));
+      return runPlan(io, plans[position]!, seed);
     },
   };
 }
@@ -54,13 +46,17 @@ export const loadClaimRunner =
   async (index) => {
     const { position, seed } = locateTask(plans, index);
     const plan = plans[position]!;
+    io.showProgress?.(formatTitle(plans, position, seed));
     const { parameters } = plan.request;
     const scenario = applyScenarioOptions(
       await findScenario(io, parameters.scenario, { fileTables: parameters.fileTables }),
       parameters,
     );
-    return runPlan(io, { ...plan, request: { ...plan.request, scenario } }, seed, () => {});
+    return runPlan(io, { ...plan, request: { ...plan.request, scenario } }, seed);
   };
+
+const formatTitle = (plans: readonly PortablePlan[], position: number, seed: number): string =>
+  `${plans[position]!.request.parameters.scenario} (${position + 1} of ${plans.length}), seed ${seed}`;
 
 function locateTask(plans: readonly PortablePlan[], index: number) {
   let [position, offset] = [0, index];
@@ -70,13 +66,8 @@ function locateTask(plans: readonly PortablePlan[], index: number) {
   return { position, seed: plans[position]!.seeds.first + offset };
 }
 
-function runPlan(
-  io: Io,
-  { request, folder }: ClaimRunPlan,
-  seed: number,
-  onProgress: Progress["show"],
-): ClaimRun {
-  const { output } = runSeed(request, { seed, record: folder !== undefined, onProgress });
+function runPlan(io: Io, { request, folder }: ClaimRunPlan, seed: number): ClaimRun {
+  const { output } = runSeed(request, { seed, record: folder !== undefined });
   let notes = "";
   const err = { ...io.err, write: (text: string) => void (notes += text) };
   if (folder !== undefined) storeRun({ ...io, err }, folder, request, output);

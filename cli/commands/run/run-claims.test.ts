@@ -179,7 +179,7 @@ test("a terminal shows which scenario is running", async (t) => {
   };
   const { type } = createTestCli(t).with({ terminal: true, now });
   const { err } = await type("run", "--claims", "F3", "--seed", "7", "--json");
-  t.true(err.includes("\r\u001b[Ktwo-cases (2 of 2), seed 7, dynamodb, as is: "));
+  t.true(err.includes(" two-cases (2 of 2), seed 7, dynamodb, as is (1 of 2): "));
   t.true(err.endsWith("\r\u001b[K"));
   t.is((await type("run", "--claims", "F3", "--seed", "7", "--quiet")).err, "");
 });

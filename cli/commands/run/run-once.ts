@@ -37,7 +37,6 @@ import { displayPath } from "../../run-store/store.ts";
 import { formatControls } from "../../terminal/control-text.ts";
 import type { Io } from "../../terminal/io.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
-import { createProgress } from "../../terminal/progress.ts";
 import {
   type Cell,
   createPaint,
@@ -94,7 +93,7 @@ export async function runOnce(io: Io, request: RunRequest, part?: OverviewPart) 
   if (part === undefined) announceRun(io, request, header);
 
   const started = io.now().getTime();
-  const { output, isDeterministic } = await runWithProgress(io, request, part);
+  const { output, isDeterministic } = await runRequest(io, request, part);
   const milliseconds = io.now().getTime() - started;
   // A demonstration may name the metrics of cases and checks that a flag has removed.
   if (!request.scenario.isDemonstration) {
@@ -203,35 +202,23 @@ function renderDetails(
   return cases + renderShortResult(result, { paint, width, height, showsPrice, omitsTopology });
 }
 
-async function runWithProgress(
-  io: Io,
-  request: RunRequest,
-  control?: RunControl,
-): Promise<SeedRunResult> {
+function runRequest(io: Io, request: RunRequest, control?: RunControl): Promise<SeedRunResult> {
   const { parameters: runOptions, flags } = request;
-  const progress = createProgress(io, !flags.quiet);
-  try {
-    return await runSeedInParallel(
-      io,
-      request,
-      {
-        seed: runOptions.seed,
-        // The bill of the user's table weights the recorded requests by type.
-        record:
-          flags.report ||
-          flags.checkDeterminism === true ||
-          (isBilled(request) && hasCapacityAnswer(request.scenario)),
-        scratch: scratchFile(),
-        onProgress(text) {
-          limitGrowthOfLargeHeap();
-          progress.show(text);
-        },
-      },
-      control,
-    );
-  } finally {
-    progress.done();
-  }
+  return runSeedInParallel(
+    io,
+    request,
+    {
+      seed: runOptions.seed,
+      // The bill of the user's table weights the recorded requests by type.
+      record:
+        flags.report ||
+        flags.checkDeterminism === true ||
+        (isBilled(request) && hasCapacityAnswer(request.scenario)),
+      scratch: scratchFile(),
+      onProgress: limitGrowthOfLargeHeap,
+    },
+    control,
+  );
 }
 
 function toRunJson(

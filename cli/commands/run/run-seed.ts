@@ -1,7 +1,6 @@
 import type { RunRecording, RunResult } from "../../../properties/results/run-result.ts";
-import { type Progress, type RunOutput, runScenario } from "../../../scenarios/engine/run.ts";
+import { type RunOutput, runScenario } from "../../../scenarios/engine/run.ts";
 import type { Scratch } from "../../../sim/kernel/scratch.ts";
-import { countText } from "../../../sim/parts/text/number-text.ts";
 import { OwnCrash } from "../../process/own-crash.ts";
 import { UsageError } from "../../process/usage-error.ts";
 import type { Io } from "../../terminal/io.ts";
@@ -16,8 +15,8 @@ export interface SeedRunOptions {
   readonly record: boolean;
   /** Temporary disk space for the data of a long run. Without it, all data stays in memory. */
   readonly scratch?: Scratch;
-  /** Receives frequent progress updates, such as "dynamodb: 1.0 s of 2.5 s, 900 events". */
-  onProgress?(text: () => string): void;
+  /** Is called periodically during each workload. */
+  onProgress?(): void;
 }
 
 export interface SeedRunResult {
@@ -94,11 +93,7 @@ function planSeed(request: RunRequest, { seed, record, scratch, onProgress }: Se
     };
   }
   return {
-    options: {
-      ...options,
-      onProgress: ({ caseName, virtualTime, until, events }: Progress) =>
-        onProgress?.(() => `${caseName}: ${formatProgress(virtualTime, until, events)}`),
-    },
+    options: { ...options, ...(onProgress && { onProgress }) },
     complete,
     toCliError: (error: unknown) =>
       error instanceof UsageError ? error : new OwnCrash(error, replay),
@@ -126,9 +121,6 @@ export function formatConditionsPrefix(
   const last = conditions.at(-1)!;
   return `With ${conditions.length === 1 ? last : `${conditions.slice(0, -1).join(", ")} and ${last}`}: `;
 }
-
-const formatProgress = (virtualTime: number, until: number, events: number): string =>
-  `${(virtualTime / 1e6).toFixed(1)} s of ${(until / 1e6).toFixed(1)} s, ${countText(events)} events`;
 
 const toNondeterminismResult = (difference: string | undefined): Partial<RunResult> =>
   difference === undefined

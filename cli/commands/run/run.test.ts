@@ -382,7 +382,8 @@ test("progress is shown on a terminal but not in a pipe", async (t) => {
   const watched = await createTestCli(t)
     .with({ terminal: true, now })
     .type("all-well", "--no-report", "--json");
-  t.true(watched.err.includes("\r\u001b[Kdynamodb: "));
+  t.true(watched.err.includes("\r\u001b[K"));
+  t.true(watched.err.includes(" dynamodb: workload, "));
   t.regex(watched.err, /\d\.\d s of \d+\.\d s, [\d ]+ events/);
   t.notThrows(() => JSON.parse(watched.out));
   const quiet = await createTestCli(t)

@@ -57,13 +57,13 @@ test("a pipe gets each answer before the next scenario runs, and the verdict las
     ...watchProgress(write),
     out: createScreen(write),
   });
-  const marks = log.matchAll(/[\w.-]+: case \d of \d|Is . healthy\?|^(report|verdict|replay)\b/gm);
+  const marks = log.matchAll(/[\w.-]+ \(\d of 3\)|Is . healthy\?|^(report|verdict|replay)\b/gm);
   t.deepEqual(
     [...marks].map(([mark]) => mark).filter((mark, index, all) => mark !== all[index - 1]),
     [
-      ...["a.yaml: case 1 of 4", "Is a healthy?"],
-      ...["two-cases: case 2 of 4", "two-cases: case 3 of 4"],
-      ...["b.yaml: case 4 of 4", "Is b healthy?", "report", "verdict", "replay"],
+      ...["a.yaml (1 of 3)", "Is a healthy?"],
+      "two-cases (2 of 3)",
+      ...["b.yaml (3 of 3)", "Is b healthy?", "report", "verdict", "replay"],
     ],
   );
 });

@@ -11,14 +11,7 @@ import { runTasks } from "../../parallel/run-tasks.ts";
 import type { TaskList, TaskRunner } from "../../parallel/task-list.ts";
 import type { StagedFolder } from "../../run-store/output-folder.ts";
 import type { Io, Screen } from "../../terminal/io.ts";
-import { createProgress } from "../../terminal/progress.ts";
 import type { RunControl } from "./case-tasks.ts";
-import {
-  createPositions,
-  formatPosition,
-  reportPosition,
-  type ScenarioPositions,
-} from "./overview-progress.ts";
 import { runOnce } from "./run-once.ts";
 import { canCopyWorkload, type RunRequest } from "./run-request.ts";
 
@@ -33,7 +26,7 @@ interface FinishedScenario {
 /** What all threads share. */
 interface ScenarioContext {
   readonly folders: readonly StagedFolder[] | undefined;
-  readonly positions: ScenarioPositions;
+  readonly count: number;
   /** These two decide the width and the colors of the output. */
   readonly out: Omit<Screen, "write">;
   readonly environment: Io["environment"];
@@ -49,8 +42,6 @@ interface ScenarioInput extends ScenarioContext {
 /** The typical CPU time of a recorded case, including its part of the report. */
 const [msPerCase, eventsPerMs] = [300, 100];
 
-const progressIntervalMs = 100;
-
 /**
  * Yields the runs in order, and ends early if the process is asked to end. The caller must commit or
  * discard each run's files. Nothing is written after the generator has ended.
@@ -65,7 +56,7 @@ export async function* runScenarios(
   const { isClosed, isTerminal, columns } = io.out;
   const context: ScenarioContext = {
     folders,
-    positions: createPositions(requests.length),
+    count: requests.length,
     out: { isClosed, isTerminal, columns },
     environment: { ...io.environment },
   };
@@ -79,12 +70,6 @@ export async function* runScenarios(
   const own = requests.map((each) =>
     isParallel ? { ...each, flags: { ...flags, jobs: "1" } } : each,
   );
-  let finished = 0;
-  const progress = createProgress(io, !flags.quiet);
-  const showProgress = (): void => {
-    if (finished < requests.length)
-      progress.show(() => formatPosition(sizes, context.positions, finished));
-  };
   const tasks: TaskList<FinishedScenario> = {
     kind: "scenarios",
     input: {
@@ -100,27 +85,16 @@ export async function* runScenarios(
     run: (index) =>
       runScenarioTask(io, own[index]!, context, index, {
         interruption,
-        pause() {
-          showProgress();
-          return setImmediate();
-        },
+        pause: () => setImmediate(),
       }),
   };
-  // The main thread may have no case of its own.
-  const timer = setInterval(showProgress, progressIntervalMs);
   try {
-    for await (const each of runTasks(io, parseParallelism(isParallel ? flags.jobs : "1"), tasks)) {
-      progress.done();
-      finished += 1;
-      yield each;
-    }
+    yield* runTasks(io, parseParallelism(isParallel ? flags.jobs : "1"), tasks);
   } catch (error) {
     // An interrupted run ends with an error.
     if (!interruption?.aborted) throw error;
   } finally {
     ending.abort();
-    clearInterval(timer);
-    progress.done();
   }
 }
 
@@ -129,7 +103,7 @@ function estimateScenario({ scenario, parameters, input }: RunRequest) {
   const cases = previewCases(scenario, changes, input?.workload);
   const events = cases.reduce((sum, { size }) => sum + Math.min(size.events, maxEvents), 0);
   const ms = cases.length * msPerCase + events / eventsPerMs;
-  return { name: scenario.name, caseCount: cases.length, ms };
+  return { caseCount: cases.length, ms };
 }
 
 /** True if one scenario has several cases and takes much longer than all others together. */
@@ -155,7 +129,7 @@ export function loadScenarioRunner(io: Io, input: ScenarioInput): TaskRunner<Fin
 async function runScenarioTask(
   io: Io,
   request: RunRequest,
-  { folders, positions, out, environment }: ScenarioContext,
+  { folders, count, out, environment }: ScenarioContext,
   index: number,
   control?: RunControl,
 ): Promise<FinishedScenario> {
@@ -165,16 +139,10 @@ async function runScenarioTask(
     ...io,
     environment,
     out: { ...out, write: capture("out") },
-    // A run draws no progress line of its own.
     err: { isClosed: false, isTerminal: false, columns: undefined, write: capture("err") },
   };
-  const run = await runOnce(capturingIo, request, {
-    staged: folders?.[index],
-    interruption: control?.interruption,
-    pause(caseIndex, workloadDone) {
-      reportPosition(positions[index]!, caseIndex, workloadDone);
-      return control?.pause(caseIndex, workloadDone);
-    },
-  });
+  io.showProgress?.(`${request.scenario.name} (${index + 1} of ${count})`);
+  const run = await runOnce(capturingIo, request, { staged: folders?.[index], ...control });
+  io.showProgress?.();
   return { run, written };
 }

@@ -3,7 +3,6 @@ import type { RunResult } from "../../../properties/results/run-result.ts";
 import { findMinimalRun } from "../../../scenarios/engine/shrinking/minimal-run.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
 import type { Io } from "../../terminal/io.ts";
-import { createProgress } from "../../terminal/progress.ts";
 import type { RunRequest } from "./run-request.ts";
 
 /**
@@ -24,19 +23,18 @@ export function shrinkForReport(
   // A workload from `--workload`, such as a replayed request log, cannot be shrunk.
   if (result.verdict !== "broken" || flags.shrink === false || input !== undefined)
     return undefined;
-  const progress = createProgress(io, !flags.quiet);
   try {
     return findMinimalRun(scenario, result, {
       changes: parameters.changes,
       budget,
       onTrial: (runs) =>
-        progress.show(() => `shrinking the failure: ${countOf(runs, "smaller run")} tried`),
+        io.showProgress?.(`shrinking the failure: ${countOf(runs, "smaller run")} tried`),
     });
   } catch {
     // Errors are ignored, because a protocol may crash when shrinking removes machines. The
     // original run already has its verdict and still gets a report.
     return undefined;
   } finally {
-    progress.done();
+    io.showProgress?.();
   }
 }

@@ -3,6 +3,7 @@ import { basename, join } from "node:path";
 import { shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
 import { renderReport } from "../../../reports/page.ts";
 import type { RunOutput } from "../../../scenarios/engine/run.ts";
+import { runActivity } from "../../../sim/kernel/activity.ts";
 import { readVersionFields } from "../../process/version.ts";
 import { createReportOnlyArtifacts, createRunArtifacts } from "../../run-store/artifacts.ts";
 import { chooseTempFolder, type StagedFolder, stageFiles } from "../../run-store/output-folder.ts";
@@ -17,6 +18,8 @@ import { collectInputs, listInputPaths, listNeededFiles } from "../../run-store/
 import type { Io } from "../../terminal/io.ts";
 import { updateStoreIndex } from "../stored/store-index.ts";
 import type { RunRequest } from "./run-request.ts";
+
+const writing = { phase: "writing the report" };
 
 /** @throws UsageError if the run cannot be stored there */
 export const chooseFolderFor = (io: Io, { scenario, flags }: RunRequest, out = flags.out): string =>
@@ -37,19 +40,28 @@ export function stageRun(
 ): number {
   const { flags } = request;
   const { traces, recording } = output;
-  const { run, page } = describeRun(io, request, output);
-  const artifacts = flags.reportOnly
-    ? createReportOnlyArtifacts(recording, run, page)
-    : createRunArtifacts(recording, traces, run, flags.traceAll === true, page);
-  stageFiles(io, staged, artifacts);
-  return artifacts.reduce((sum, { name }) => sum + statSync(join(staged.tempFolder, name)).size, 0);
+  return runActivity(writing, () => {
+    const { run, page } = describeRun(io, request, output);
+    const artifacts = flags.reportOnly
+      ? createReportOnlyArtifacts(recording, run, page)
+      : createRunArtifacts(recording, traces, run, flags.traceAll === true, page);
+    stageFiles(io, staged, artifacts);
+    return artifacts.reduce(
+      (sum, { name }) => sum + statSync(join(staged.tempFolder, name)).size,
+      0,
+    );
+  });
 }
 
 /** Writes the report alone. Like any report, it contains the run. */
 export function storeReport(io: Io, path: string, request: RunRequest, output: RunOutput): void {
   const { page } = describeRun(io, request, output);
   const inputs = { ...page.inputs, pageName: basename(path) };
-  writePage(io, path, renderReport({ ...page, inputs }));
+  writePage(
+    io,
+    path,
+    runActivity(writing, () => renderReport({ ...page, inputs })),
+  );
   recordOwnCode(io, request.parameters.scenario, path);
 }
 

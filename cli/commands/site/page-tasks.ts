@@ -20,7 +20,6 @@ import { replaceFile } from "../../files/write-file.ts";
 import type { TaskRunner } from "../../parallel/task-list.ts";
 import { OwnCrash } from "../../process/own-crash.ts";
 import type { Io } from "../../terminal/io.ts";
-import type { Progress } from "../../terminal/progress.ts";
 import { formatCompareReplay, readComparison } from "../compare/request.ts";
 import { compareWithSeed } from "../compare/run-comparison.ts";
 import type { PlannedPage } from "./page-plan.ts";
@@ -43,14 +42,12 @@ export const listPageFiles = ({ names, isComparison }: PlannedPage): readonly st
   names.map(isComparison ? getComparisonFileName : toFileName);
 
 export const createPageRunner =
-  (io: Io, tasks: PageTasks, show: Progress["show"] = () => {}): TaskRunner<WrittenPage> =>
+  (io: Io, tasks: PageTasks): TaskRunner<WrittenPage> =>
   (index) => {
     const page = tasks.pages[index]!;
     const label = `${index + 1} of ${tasks.pages.length}: ${page.scenario}`;
-    show(() => label);
-    return page.isComparison
-      ? writeComparison(io, tasks, page, (text) => show(() => `${label}, ${text()}`))
-      : writeReport(io, tasks, page);
+    io.showProgress?.(label);
+    return page.isComparison ? writeComparison(io, tasks, page) : writeReport(io, tasks, page);
   };
 
 const createPageOptions = ({ hasPlayground }: PageTasks, playgroundLink?: string) => ({
@@ -69,13 +66,12 @@ async function writeComparison(
   io: Io,
   tasks: PageTasks,
   { scenario, names, isEmbedded }: PlannedPage,
-  show: Progress["show"],
 ): Promise<WrittenPage> {
   const { folder, seed } = tasks;
   const flags = { seed: String(seed), report: false, color: false };
   const request = await readComparison(io, scenario, flags);
   const replay = formatCompareReplay(request, "--seed", String(seed));
-  const comparison = compareWithSeed(request, seed, show);
+  const comparison = compareWithSeed(request, seed);
   const html = renderComparison(comparison, replay, createPageOptions(tasks));
   for (const name of names) replaceFile(join(folder, getComparisonFileName(name)), [html]);
   return isEmbedded ? { comparison: createComparisonExcerpt(comparison, names[0]!, replay) } : {};

@@ -24,7 +24,6 @@ import {
   withFolderWriteError,
 } from "../../run-store/store.ts";
 import type { Io } from "../../terminal/io.ts";
-import { createProgress } from "../../terminal/progress.ts";
 import { selectBugs } from "../bugs/bug-catalogs.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../command.ts";
 import { listClaims } from "../list/list-claims.ts";
@@ -142,14 +141,13 @@ async function writePages(
   input: PageTasks,
   parallelism: Parallelism,
 ): Promise<readonly WrittenPage[]> {
-  const progress = createProgress(io, true);
-  const run = createPageRunner(io, input, progress.show);
+  const run = createPageRunner(io, input);
   const tasks = { kind: "site", input, count: input.pages.length, run } as const;
   const written: WrittenPage[] = [];
   try {
     for await (const page of runTasks(io, parallelism, tasks)) written.push(page);
   } finally {
-    progress.done();
+    io.showProgress?.();
   }
   return written;
 }

@@ -2,7 +2,7 @@ import { createCoverageGuide } from "../../../scenarios/engine/guided-search/gui
 import { countOf, countText, plainText } from "../../../sim/parts/text/number-text.ts";
 import type { Io } from "../../terminal/io.ts";
 import { printable } from "../../terminal/printable.ts";
-import { createProgress } from "../../terminal/progress.ts";
+import { formatTimeLeft } from "../../terminal/progress-text.ts";
 import { type FinishedRuns, trackFinishedRuns } from "./finished-runs.ts";
 import { identifyRun, type Journal, type ReleaseProgress } from "./journal.ts";
 import { isBefore, listPlanUnits, type SweepUnit, type UnitList } from "./plan.ts";
@@ -54,7 +54,6 @@ export async function scheduleRuns(
     onFailure,
     plateau: plan.untilPlateau,
   });
-  const progress = createProgress(io, !flags.quiet);
   const started = io.now().getTime();
   const elapsed = (): number => io.now().getTime() - started;
   const remainingRuns = units.length - earlierRuns.length;
@@ -73,12 +72,20 @@ export async function scheduleRuns(
     const last = findStoppingRunIndex() ?? units.length;
     for (; reportedCount <= last && finished.at(reportedCount) !== undefined; reportedCount += 1) {
       const text = describeRun?.(finished.at(reportedCount)!);
-      if (!text) continue;
-      progress.done();
-      print?.(text);
+      if (text) print?.(text);
     }
   };
   reportFinishedRuns();
+  const showBar = (): void => {
+    if (io.showProgress === undefined) return;
+    const milliseconds = elapsed();
+    const total = Math.min(remainingRuns, countRunsWithin(budget, newRunCount, milliseconds));
+    io.showProgress(
+      formatProgressBar({ done: newRunCount, total, broken: failedRunCount, milliseconds }),
+    );
+  };
+  // The number of runs that fit into a time budget is unknown until one has finished.
+  if (!Number.isFinite(budget)) io.showProgress?.(`0 of ${countOf(remainingRuns, "run")}`);
   const isOver = (): boolean =>
     interruption?.aborted || elapsed() >= budget || findStoppingRunIndex() !== undefined;
   const callbacks: SweepCallbacks = {
@@ -90,23 +97,14 @@ export async function scheduleRuns(
       newRunCount += 1;
       recordFailure(line);
       reportFinishedRuns();
-      progress.show(() => {
-        const milliseconds = elapsed();
-        const total = Math.min(remainingRuns, countRunsWithin(budget, newRunCount, milliseconds));
-        return formatProgressBar({
-          done: newRunCount,
-          total,
-          broken: failedRunCount,
-          milliseconds,
-        });
-      });
+      showBar();
     },
   };
   for (const orders of listRemainingBatches(request, units, finished)) {
     if (isOver()) break;
     await workers.runAll(orders, callbacks, interruption);
   }
-  progress.done();
+  io.showProgress?.();
   // Workers may have finished runs after the one that ended the sweep. Those are dropped, so that
   // the result does not depend on the speed of the workers.
   const needed = (findStoppingRunIndex() ?? units.length - 1) + 1;
@@ -188,12 +186,6 @@ export function formatProgressBar({ done, total, broken, milliseconds }: SweepPr
   const timeLeftText = perSecond > 0 ? `, ${formatTimeLeft((total - done) / perSecond)} left` : "";
   const rate = perSecond > 0 ? `, ${plainText(perSecond)} per second` : "";
   return `${bar} ${countText(done)} of ${countText(total)}${rate}${timeLeftText}, ${countText(broken)} broken`;
-}
-
-function formatTimeLeft(seconds: number): string {
-  if (seconds < 100) return `${Math.ceil(seconds)} s`;
-  if (seconds < 6_000) return `${Math.ceil(seconds / 60)} min`;
-  return `${(seconds / 3_600).toFixed(1)} h`;
 }
 
 // Conditions that end a sweep early: the first failure, or a number of consecutive runs without new

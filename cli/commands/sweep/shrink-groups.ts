@@ -5,7 +5,6 @@ import { canReplace } from "../../run-store/existing-files.ts";
 import { writeOutput } from "../../run-store/output-folder.ts";
 import { recordOwnCode } from "../../run-store/own-code.ts";
 import type { Io } from "../../terminal/io.ts";
-import { createProgress } from "../../terminal/progress.ts";
 import {
   formatScenarioFile,
   type ScenarioFile,
@@ -39,13 +38,12 @@ export async function shrinkGroups(
 ): Promise<readonly ShrunkGroup[]> {
   if (flags.shrink === false) return [];
   const shrunk: ShrunkGroup[] = [];
-  const progress = createProgress(io, !flags.quiet);
   for (const group of groups
     .filter(({ kind, follows }) => kind === "broken" && follows === undefined)
     .slice(0, maxGroups)) {
     if (interruption.aborted) break;
     const { seed, at, faults, variant } = group.shortest;
-    progress.show(() => `shrinking ${getCheckName(group.property)} of seed ${seed}`);
+    io.showProgress?.(`shrinking ${getCheckName(group.property)} of seed ${seed}`);
     const failure = { ...group, seed, at, ...(faults && { faults }) };
     const shrinking = workers.shrink({ scenario: group.scenario, variant, failure });
     const file = await untilInterrupted(shrinking, interruption);
@@ -56,7 +54,7 @@ export async function shrinkGroups(
     recordOwnCode(io, file.scenario, path);
     shrunk.push({ path, file });
   }
-  progress.done();
+  io.showProgress?.();
   return shrunk;
 }
 

@@ -17,7 +17,6 @@ import {
   UsageError,
 } from "../../process/usage-error.ts";
 import type { Io } from "../../terminal/io.ts";
-import { createProgress } from "../../terminal/progress.ts";
 import { type ChildResult, runChild } from "./child-process.ts";
 import type { TestPlan } from "./options.ts";
 import { mayComeFromStaleReads } from "./own-writes.ts";
@@ -64,7 +63,6 @@ export async function runSeeds(io: Io, plan: TestPlan): Promise<TestOutcome> {
     void io.askedToEnd();
     interrupt.abort();
   });
-  const progress = createProgress(io, true);
   const timing = new RunTiming(plan, io.now);
   /** The last run that failed, while the search is replaying and shrinking it. */
   let failedRun: CommandRun | undefined;
@@ -72,7 +70,7 @@ export async function runSeeds(io: Io, plan: TestPlan): Promise<TestOutcome> {
 
   const runOnce = async (seed: number, faults: readonly ProgramFault[]): Promise<CommandRun> => {
     const step = failedRun === undefined ? `of ${seeds.first}..${seeds.last}` : "failed; shrinking";
-    progress.show(() => `seed ${seed} ${step}`);
+    io.showProgress?.(`seed ${seed} ${step}`);
     const run = await timing.run(seed, (runTiming) =>
       runCommand(io, { ...plan, ...runTiming }, seed, faults, interrupt.signal),
     );
@@ -83,7 +81,7 @@ export async function runSeeds(io: Io, plan: TestPlan): Promise<TestOutcome> {
   };
 
   const tryCalm = async (seed: number): Promise<boolean | undefined> => {
-    progress.show(() => `seed ${seed} failed; trying --calm`);
+    io.showProgress?.(`seed ${seed} failed; trying --calm`);
     const runCalm = (runTiming: Timing) =>
       runCommand(
         io,
@@ -123,7 +121,7 @@ export async function runSeeds(io: Io, plan: TestPlan): Promise<TestOutcome> {
     if (error instanceof InconclusiveRun) return { inconclusive: error.run, timing, failedRun };
     throw error;
   } finally {
-    progress.done();
+    io.showProgress?.();
   }
 }
 

@@ -156,7 +156,7 @@ async function traceStoredRun(io: Io, stored: StoredArgument, flags: Flags): Pro
   let request: TraceRequest;
   try {
     const loaded = await loadStoredRequest(io, stored);
-    repeatExactly(io, stored, loaded);
+    repeatExactly(stored, loaded);
     request = loaded;
   } catch (error) {
     const hasOwnFile = (stored.flags.scenario ?? flags.workload) !== undefined;

@@ -12,7 +12,6 @@ import { type ExitCode, exitCode } from "../../process/exit-code.ts";
 import { UsageError } from "../../process/usage-error.ts";
 import type { Io } from "../../terminal/io.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
-import { createProgress } from "../../terminal/progress.ts";
 import { createPaint, getOutputWidth, type Paint, renderVerdict } from "../../terminal/terminal.ts";
 import {
   type CommandFactory,
@@ -84,9 +83,8 @@ function readUserRows(io: Io, file: string, { tables: tablesFlag }: Flags): Vali
 }
 
 function validateAndPrint(io: Io, flags: Flags, parameters: ValidationOptions): ExitCode {
-  const progress = createProgress(io, !flags.json);
-  const rows = validate(parameters, ({ table, row }) => progress.show(() => `${table}: ${row}`));
-  progress.done();
+  const rows = validate(parameters, ({ table, row }) => io.showProgress?.(`${table}: ${row}`));
+  io.showProgress?.();
   const verdict = decideVerdict(rows);
   const sentence = describeVerdict(rows);
   const paint = createPaint(io.out, io, flags.color);

@@ -7,6 +7,7 @@ import type { Measures } from "../../../properties/results/measure.ts";
 import type { CaseRecording, CaseResult } from "../../../properties/results/run-result.ts";
 import type { History } from "../../../sim/client/history.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
+import { reportActivity } from "../../../sim/kernel/activity.ts";
 import type { Observer, World } from "../../../sim/kernel/observer.ts";
 import type { Scratch } from "../../../sim/kernel/scratch.ts";
 import { createSimulation } from "../../../sim/kernel/simulation.ts";
@@ -70,6 +71,8 @@ export interface CaseOptions {
   /** Metrics of the scenario's earlier cases, by case name. */
   readonly others: ReadonlyMap<string, Measures>;
   readonly onProgress: OnProgress | undefined;
+  /** Replaces the name of the case in the progress line. */
+  readonly progressName?: string;
 }
 
 export interface CaseDetails extends Pick<ReturnType<typeof measureHistory>, "availability"> {
@@ -122,6 +125,9 @@ export function* startCase(
   options: Omit<CaseOptions, "others">,
 ): CaseSteps<CaseRun> {
   checkRunSize(estimateRunSize(assembled), options.maxEvents ?? assembled.eventBudget);
+  const caseName = options.progressName ?? name;
+  const begin = (phase: string, until?: number) => reportActivity({ caseName, phase, until });
+  begin("loading the initial items");
   const observers = observeCase(scenarioCase, assembled, options, (): World => simulation.world);
   const { history, lastMarked, meter, report, coverage } = observers;
   const { seed, mode, scratch, maxEvents } = options;
@@ -155,8 +161,10 @@ export function* startCase(
     assembled,
     watch,
     options.onProgress,
+    begin,
   );
 
+  begin("computing metrics");
   const run = { scenarioCase, assembled, simulation, observers, stopped, workloadTraffic };
   const inspection = inspectFinalState(run, watch, options.skipsMetrics);
   const { expect, checkInputs, metricScope } = inspection;
@@ -179,16 +187,20 @@ export function* startCase(
     fingerprint: fingerprint.combined,
   };
   const reached = coverage?.features() ?? [];
-  const toCaseRun = (recording: CaseRecording): CaseRun => ({
-    recording: { ...recording, ...names, ...(usage && { usage }) },
-    trace: simulation.trace,
-    fingerprint,
-    reached,
-    ending,
-    ...(lateTargets && { schedule: assembled.schedule }),
-  });
+  const toCaseRun = (recording: CaseRecording): CaseRun => {
+    reportActivity(undefined);
+    return {
+      recording: { ...recording, ...names, ...(usage && { usage }) },
+      trace: simulation.trace,
+      fingerprint,
+      reached,
+      ending,
+      ...(lateTargets && { schedule: assembled.schedule }),
+    };
+  };
   if (options.skipsMetrics) {
     const others = (yield { measures: {} })!;
+    begin("checking the history");
     const verdict = evaluateCase(
       { ...scenarioCase, expect },
       { ...evidence, measures: {}, others },
@@ -203,6 +215,7 @@ export function* startCase(
   const facts = { uncheckedWrites: acknowledged - readBack, metricScope, ...clientFacts };
   const others = (yield { measures })!;
 
+  begin("checking the history");
   const verdict = evaluateCase(
     { ...scenarioCase, expect },
     { ...evidence, measures, facts, others },
@@ -237,6 +250,7 @@ export function* startCase(
   );
   if (options.testCauses && result.facts.incidents)
     result.facts = { ...result.facts, incidents: options.testCauses(result) };
+  if (report) begin("recording");
   const finished = { result, history: checkInputs.history, simulation, ending, sides };
   return toCaseRun(
     report?.finish({

@@ -8,6 +8,7 @@ import type {
   PendingBatch,
 } from "../../../sim/client/client-state.ts";
 import { usesOptimisticLocking } from "../../../sim/client/optimistic-locking.ts";
+import { runActivity } from "../../../sim/kernel/activity.ts";
 import { InvariantViolation } from "../../../sim/kernel/assert.ts";
 import type { Observer } from "../../../sim/kernel/observer.ts";
 import { createSimulation } from "../../../sim/kernel/simulation.ts";
@@ -39,7 +40,9 @@ export function recordScript(
     ...(maxEvents !== undefined && { maxEvents }),
   });
   try {
-    simulation.runUntil(at(length));
+    runActivity({ phase: "recording the requests", until: length }, () =>
+      simulation.runUntil(at(length)),
+    );
   } catch (error) {
     // If a protocol assertion fails, the requests recorded so far are the ones that caused it.
     if (!(error instanceof InvariantViolation)) throw error;

@@ -17,6 +17,7 @@ import {
   withInitialItemsOf,
 } from "../../../../sim/client/workload/workload.ts";
 import { explainEmptyFault, type FaultSpec } from "../../../../sim/faults/schedule.ts";
+import { runActivity } from "../../../../sim/kernel/activity.ts";
 import type { Fault } from "../../../../sim/kernel/fault.ts";
 import type { ModelVersion } from "../../../../sim/kernel/model-version.ts";
 import type { SimulationOptions } from "../../../../sim/kernel/simulation-options.ts";
@@ -154,20 +155,22 @@ export function assemble(
     ({ workload: each }) =>
       "mix" in each && [each.queries, each.scans].some((pages) => pages?.index && pages.filterBy),
   );
-  const servers = system.deploy({
-    ...drawPlacement(topology, seed),
-    filtersIndexes,
-    zones,
-    clients,
-    stored,
-    fullMesh,
-    warmStart,
-    usesDatagrams,
-    hasQuickRestarts: scenario.hasQuickRestarts ?? hasRandomFaults(scenario),
-    delays: topology,
-    modelVersion,
-    ...steps,
-  });
+  const servers = runActivity({ phase: "loading the initial items" }, () =>
+    system.deploy({
+      ...drawPlacement(topology, seed),
+      filtersIndexes,
+      zones,
+      clients,
+      stored,
+      fullMesh,
+      warmStart,
+      usesDatagrams,
+      hasQuickRestarts: scenario.hasQuickRestarts ?? hasRandomFaults(scenario),
+      delays: topology,
+      modelVersion,
+      ...steps,
+    }),
+  );
   if (steps.membership && !servers.membership)
     throw new RangeError(`${system.name} does not model joins and removals of nodes`);
   const { timerPhases = "fixed" } = topology;

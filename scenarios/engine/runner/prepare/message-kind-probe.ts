@@ -1,5 +1,6 @@
 import { clog } from "../../../../sim/faults/clog.ts";
 import { createFault } from "../../../../sim/faults/schedule.ts";
+import { runActivity } from "../../../../sim/kernel/activity.ts";
 import type { Endpoint, Fault } from "../../../../sim/kernel/fault.ts";
 import { createSimulation } from "../../../../sim/kernel/simulation.ts";
 import { us } from "../../../../sim/kernel/time.ts";
@@ -28,7 +29,9 @@ export function probeMessageKinds(
   const faults = [...inputs.faults, listener];
   const simulation = createSimulation({ ...inputs, seed, mode: "fast", faults, maxEvents });
   try {
-    while (!isDone && simulation.now < loadEnds && simulation.step());
+    runActivity({ phase: "listing message kinds", until: loadEnds }, () => {
+      while (!isDone && simulation.now < loadEnds && simulation.step());
+    });
   } catch {
     // A role has thrown an error. The real run reports it.
   }

@@ -16,6 +16,7 @@ import { findFaultTargets } from "../../../../properties/generators/fault-target
 import type { Workload } from "../../../../sim/client/workload/workload.ts";
 import { FaultError } from "../../../../sim/faults/fault-error.ts";
 import type { RoleName } from "../../../../sim/faults/role-names.ts";
+import { runActivity } from "../../../../sim/kernel/activity.ts";
 import type { Fault } from "../../../../sim/kernel/fault.ts";
 import type { Observer } from "../../../../sim/kernel/observer.ts";
 import type { AnyRole } from "../../../../sim/kernel/role.ts";
@@ -73,7 +74,9 @@ export function startProbe(
   /** @throws FaultError if a role cannot be resolved */
   function runUntil(end: number, isDone: () => boolean): void {
     try {
-      finder.follow(simulation, end, isDone);
+      runActivity({ phase: "finding fault targets", until: end }, () =>
+        finder.follow(simulation, end, isDone),
+      );
     } catch (error) {
       // The real run reports any other error.
       if (error instanceof FaultError) throw error;

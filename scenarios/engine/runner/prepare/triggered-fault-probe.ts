@@ -19,6 +19,7 @@ import { findFaultTargets } from "../../../../properties/generators/fault-target
 import { StepClassifier } from "../../../../properties/generators/step-types.ts";
 import { FaultTriggers } from "../../../../properties/generators/triggered-faults.ts";
 import { type FaultSpec, getFaultEnd } from "../../../../sim/faults/schedule.ts";
+import { runActivity } from "../../../../sim/kernel/activity.ts";
 import type { Fault } from "../../../../sim/kernel/fault.ts";
 import { createStreams } from "../../../../sim/kernel/random/random.ts";
 import { createSimulation, type Simulation } from "../../../../sim/kernel/simulation.ts";
@@ -67,7 +68,9 @@ export function findTriggeredFaults(
     },
   });
   try {
-    simulation.runUntil(limits.end as SimTime);
+    runActivity({ phase: "timing triggered faults", until: limits.end }, () =>
+      simulation.runUntil(limits.end as SimTime),
+    );
   } catch {
     // A role has thrown an error. The real run reaches the same step and reports it.
   }

@@ -1,5 +1,6 @@
 /** Replays a run with observers for the intervals that were chosen after it. */
 
+import { runActivity } from "../../../../sim/kernel/activity.ts";
 import { InvariantViolation } from "../../../../sim/kernel/assert.ts";
 import type { Observer } from "../../../../sim/kernel/observer.ts";
 import { createSimulation } from "../../../../sim/kernel/simulation.ts";
@@ -29,10 +30,12 @@ export function rerunWithObservers(
   const { loadEnds } = assembled.phases;
   const until = Math.min(ending.end, Math.max(0, ...observers.map((each) => each.until)));
   try {
-    simulation.runUntil(at(Math.min(until, loadEnds) as Duration));
-    if (until <= loadEnds) return;
-    simulation.endFaults();
-    repeatEnding(simulation, assembled.phases, ending, until);
+    runActivity({ phase: "replaying for the report", until }, () => {
+      simulation.runUntil(at(Math.min(until, loadEnds) as Duration));
+      if (until <= loadEnds) return;
+      simulation.endFaults();
+      repeatEnding(simulation, assembled.phases, ending, until);
+    });
   } catch (error) {
     if (!(error instanceof InvariantViolation)) throw error;
   }

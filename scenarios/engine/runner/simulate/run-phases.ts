@@ -15,7 +15,7 @@ interface PhasesResult {
   readonly ending: Ending;
 }
 
-/** Number of progress reports during the workload, evenly spaced in virtual time. */
+/** How often the workload yields and calls `onProgress`, evenly spaced in virtual time. */
 const progressSteps = 50;
 
 /**
@@ -27,12 +27,14 @@ export function* runPhases(
   { phases, lateTargets }: Assembled,
   watch: GuaranteeWatch,
   onProgress: OnProgress | undefined,
+  begin: (phase: string, until: number) => void,
 ): CaseSteps<PhasesResult> {
   const { loadEnds, end } = phases;
   const ending: Omit<Ending, "end"> = {};
   let stopped: InvariantViolation | undefined;
   let workloadTraffic: Traffic | undefined;
   try {
+    begin("workload", loadEnds);
     for (let slice = 1; slice <= progressSteps; slice += 1) {
       const until = at(Math.floor((loadEnds * slice) / progressSteps) as Duration);
       watch.runWorkload(simulation, until);
@@ -41,6 +43,7 @@ export function* runPhases(
     }
     workloadTraffic = simulation.world.traffic();
     watch.workloadQueues = simulation.world.queues!();
+    begin("settling", end);
     simulation.endFaults();
     finishRun(simulation, phases, watch, ending);
   } catch (error) {

@@ -29,10 +29,11 @@ import type { Assembled } from "../prepare/assemble.ts";
 import { mergeHosts, selectAnimatedRoles } from "./animated-roles.ts";
 import { planFailoverStoryline } from "./failover-storyline.ts";
 import { addOperatorSteps } from "./fault-step.ts";
+import { maxLogChanges, maxStateChanges, thinCopies, thinSamples, thinStatuses } from "./frames.ts";
 import { type AnimationSubject, planIncidentStoryline } from "./incident-storyline.ts";
 import { applyTime, buildPropagationSteps } from "./propagation-steps.ts";
 import { planRoutineStoryline } from "./routine-storyline.ts";
-import { addEvents, describeQuorumLoss, thinLogs } from "./step-events.ts";
+import { addEvents, describeQuorumLoss } from "./step-events.ts";
 import type { DescribedFault, ObservedRun, PlannedStep, Storyline } from "./storyline.ts";
 import { planViolationStoryline } from "./violation-storyline.ts";
 
@@ -120,10 +121,10 @@ function buildAnimation(
     steps,
     roles,
     ...(item && { item: item.key }),
-    statuses: keepStatuses(run.statuses.filter(isDrawn), first, last),
-    copies: keepSamplesInSteps(copies.filter(isDrawn), steps),
-    leases: keepSamplesInSteps(leases.filter(isDrawn), steps),
-    ...(drawnLogs.length > 0 && { logs: thinLogs(keepSamplesInSteps(drawnLogs, steps), steps) }),
+    statuses: thinStatuses(keepStatuses(run.statuses.filter(isDrawn), first, last), steps),
+    copies: thinCopies(copies.filter(isDrawn), steps, run.load),
+    leases: thinSamples(leases.filter(isDrawn), steps, maxStateChanges),
+    ...(drawnLogs.length > 0 && { logs: thinSamples(drawnLogs, steps, maxLogChanges) }),
     cuts: listPartitions(roles, assembled),
   };
   const captioned = explainInitialValue(film, run).map((step) => {
@@ -232,23 +233,6 @@ function describeFaults(
       ),
     )
     .sort((one, other) => one.from - other.from);
-}
-
-/** Keeps the samples taken during a step, plus each role's latest sample before the step. */
-function keepSamplesInSteps<Sample extends { readonly at: number; readonly role: string }>(
-  samples: readonly Sample[],
-  steps: readonly AnimationStep[],
-): readonly Sample[] {
-  const needed = new Set<Sample>();
-  for (const { from, until } of steps) {
-    const before = new Map<string, Sample>();
-    for (const each of samples) {
-      if (each.at <= from) before.set(each.role, each);
-      else if (each.at <= until) needed.add(each);
-    }
-    for (const each of before.values()) needed.add(each);
-  }
-  return samples.filter((each) => needed.has(each));
 }
 
 /** Other replicas may apply a write up to this long after it is acknowledged, in µs. */

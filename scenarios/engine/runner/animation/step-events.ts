@@ -112,24 +112,3 @@ function listLogChanges(old: LogChange, { last, durable, committed }: LogChange)
     committed > old.committed && `moves its commit point to ${committed}`,
   ].filter((text) => text !== false);
 }
-
-/** In a step with more changes to logs, other requests would drown out the one that is shown. */
-const maxLogChanges = 14;
-
-/** In a busy step, keeps each log only as it was at the role's messages and at the step's end. */
-export function thinLogs(logs: readonly LogChange[], steps: readonly AnimationStep[]): LogChange[] {
-  const kept = new Set<LogChange | undefined>();
-  const keep = (role: string, time: number) =>
-    kept.add(logs.findLast((log) => log.role === role && log.at <= time));
-  for (const { from, until, messages } of steps) {
-    const during = logs.filter(({ at }) => at > from && at <= until);
-    if (during.length <= maxLogChanges) for (const log of during) kept.add(log);
-    for (const role of new Set(logs.map((log) => log.role)))
-      for (const at of [from, until]) keep(role, at);
-    for (const message of messages) {
-      keep(message.from, message.sentAt);
-      keep(message.to, message.arrivedAt);
-    }
-  }
-  return logs.filter((log) => kept.has(log));
-}

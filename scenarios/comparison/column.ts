@@ -75,8 +75,13 @@ export function setUpColumn(scenario: Scenario, contender: Contender): Column {
       : undefined;
   const { topology: deployedTopology = shared.topology } = deployed;
   const { timerPhases, placement, warmStart } = scenario.topology;
+  const placed = ownCase ?? findBaseCase(scenario);
+  const { probePlacement } = getClientLayout(scenario, placed).topology;
   const topology = {
     ...deployedTopology,
+    ...(probePlacement && {
+      probePlacement: (limit?: number) => probePlacement(limit, placed.name),
+    }),
     ...(placement && { placement }),
     ...(timerPhases && { timerPhases }),
     ...(warmStart !== undefined && { warmStart }),

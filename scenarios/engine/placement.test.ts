@@ -106,7 +106,9 @@ faults: [{ at: 1s, torn-write: "leader:key-0" }, { at: 2s, crash: "leader:KEY", 
     const file = text.replace("KEY", `key-${key}`);
     const withFixed = await hitsOneMachine(`${file}\ntopology: { placement: fixed }`);
     const withRandom = await hitsOneMachine(`${file}\ntopology: { placement: random }`);
-    const { placement } = (await parseScenario(file)).topology;
+    const { topology } = await parseScenario(file);
+    const { placement } = topology.probePlacement!().changes ?? topology;
+    t.is(await hitsOneMachine(file), withFixed || withRandom);
     t.is(placement, withFixed && !withRandom ? "fixed" : "random");
     if (placement === "fixed") rescued += 1;
   }

@@ -7,7 +7,13 @@ import { createStreams } from "../../sim/kernel/random/random.ts";
 import type { Plan } from "../../sim/kernel/system.ts";
 import { toKeySalt } from "../../sim/parts/items/key-hash.ts";
 import { suggestNearest } from "../../sim/parts/text/nearest.ts";
-import { placementModes, type Topology } from "./scenario.ts";
+import {
+  type Case,
+  placementModes,
+  type Scenario,
+  type Topology,
+  withCaseSetup,
+} from "./scenario.ts";
 
 /** With several Regions, an operator chooses the leader's Region, so it is not drawn. */
 export function drawPlacement(
@@ -22,6 +28,16 @@ export function drawPlacement(
   const random = createStreams(seed)("placement");
   const drawsLeader = placement === "random" && Object.keys(regions).length < 2;
   return { keySalt: toKeySalt(random.u32()), ...(drawsLeader && { leaderOffset: random.u32() }) };
+}
+
+/** Runs the placement probe of a case, if it has one. Each limit is simulated only once. */
+export const probeCase = (scenario: Scenario, chosen: Case, maxEvents?: number) =>
+  withCaseSetup(scenario, chosen).topology.probePlacement?.(maxEvents, chosen.name) ?? {};
+
+/** Probes every case now, which also reports the notes to the reader of the file. */
+export function probePlacements(scenario: Scenario, maxEvents?: number): readonly string[] {
+  const notes = scenario.cases.flatMap((each) => probeCase(scenario, each, maxEvents).note ?? []);
+  return [...new Set(notes)];
 }
 
 export const withFixedLeaders = (topology: Topology): Topology =>

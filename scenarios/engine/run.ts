@@ -11,11 +11,13 @@ import type { RunRecording } from "../../properties/results/run-result.ts";
 import type { History } from "../../sim/client/history.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
 import { runActivity } from "../../sim/kernel/activity.ts";
+import { predates } from "../../sim/kernel/model-version.ts";
 import type { Observer } from "../../sim/kernel/observer.ts";
 import type { Scratch } from "../../sim/kernel/scratch.ts";
 import type { Trace } from "../../sim/kernel/trace/trace.ts";
 import { type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";
 import { listRunControls } from "./overrides/controls.ts";
+import { probePlacements } from "./placement.ts";
 import { testCauses } from "./runner/cause-reruns.ts";
 import { buildResult } from "./runner/combine-results.ts";
 import { chooseDeadline } from "./runner/evaluate/availability-metrics.ts";
@@ -55,6 +57,8 @@ export interface RunOptions {
   /** External storage for the history of a long run. By default the history is kept in memory. */
   readonly scratch?: Scratch;
   readonly maxEvents?: number;
+  /** Limits the probes instead of `maxEvents`, to repeat the beginning of a longer run. */
+  readonly probeLimit?: number;
   /** Records protocol coverage, which makes the run slightly slower. */
   readonly coverage?: true;
   /** Records billable usage. */
@@ -90,6 +94,7 @@ const optionKeys: OptionKeys<RunOptions> = {
   coverage: true,
   usage: true,
   hashStates: true,
+  probeLimit: false,
   endsAsPlanned: false,
   plansFaultsAsReleased: false,
   skipsWindows: false,
@@ -159,8 +164,12 @@ export function planRun(
 ): RunPlan {
   validateOptions("runScenario", options, optionKeys);
   const input = { ...options, changes: options.settings ?? options.changes ?? {} };
+  const probeLimit = predates(scenario.modelVersion, "0.8.0")
+    ? undefined
+    : (options.probeLimit ?? options.maxEvents);
   const cases = prepare(scenario, {
     ...input,
+    probeLimit,
     roles: options.plansFaultsAsReleased ? "as-released" : "in-run",
   });
   const configHash = computeConfigHash(scenario, cases);
@@ -233,7 +242,7 @@ export function planRun(
       const measured = skipsMetrics ? [] : runs.map(({ recording }) => recording.result);
       const details = measured.map((result, at) => ({
         source: input.workload ? undefined : cases[at]!.chosen,
-        capacity: evaluateCapacity(scenario, cases[at]!, result, options),
+        capacity: evaluateCapacity(scenario, cases[at]!, result, options, probeLimit),
       }));
       markIdenticalCases(scenario, measured, details);
       const [capacity] = details
@@ -243,8 +252,9 @@ export function planRun(
       const setup = !skipsMetrics && describeRunSetup(cases, measured);
       const controls = listRunControls(scenario.file?.controls, configured);
       const added = { ...(setup && { setup }), ...(controls[0] && { controls }) };
+      const source = [result.source, ...probePlacements(scenario, probeLimit)].join("; ");
       const recording = {
-        result: { ...result, ...added, ...(capacity && { capacity }) },
+        result: { ...result, source, ...added, ...(capacity && { capacity }) },
         cases: runs.map((run) => run.recording),
       };
       return {

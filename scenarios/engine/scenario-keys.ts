@@ -22,6 +22,7 @@ const topologyKeys = {
   regionRouting: true,
   drains: false,
   placement: true,
+  probePlacement: false,
   withinZone: true,
   acrossZones: true,
   pairs: true,

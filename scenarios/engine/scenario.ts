@@ -278,7 +278,7 @@ export function withCaseSetup(scenario: Scenario, scenarioCase: CaseSetup): Scen
   const { transport, fullMesh, warmStart, timerPhases, preloadsOnlyTables, halfOpenResponses } =
     scenario.topology;
   const inherited = omitUndefined({ transport, fullMesh, preloadsOnlyTables, halfOpenResponses });
-  const { placement } = scenario.topology;
+  const { placement, probePlacement } = scenario.topology;
   const hasOnlyTenants = topology?.zones.every(({ clients = 0 }) => clients === 0);
   return {
     ...(hasOnlyTenants ? withoutWorkload : scenario),
@@ -286,7 +286,7 @@ export function withCaseSetup(scenario: Scenario, scenarioCase: CaseSetup): Scen
       topology: {
         ...inherited,
         ...topology,
-        ...omitUndefined({ placement, timerPhases, warmStart }),
+        ...omitUndefined({ placement, probePlacement, timerPhases, warmStart }),
       },
     }),
     ...omitUndefined({ settle, drain, readsBackWrites }),

@@ -26,6 +26,16 @@ export interface Topology {
   readonly halfOpenResponses?: boolean;
   /** The seed places keys and initial leaders ("random"), or only keys. Default "fixed". */
   readonly placement?: "random" | "random-keys" | "fixed";
+  /** Set for a file whose faults may need the fixed placement. Its `changes` apply to every run. */
+  readonly probePlacement?:
+    | ((
+        maxEvents?: number,
+        caseName?: string,
+      ) => {
+        readonly changes?: Pick<Topology, "placement" | "timerPhases">;
+        readonly note?: string;
+      })
+    | undefined;
   /** The zones of each Region, by the name that users know, such as "us-east-1". */
   readonly regions?: Readonly<Record<string, readonly string[]>>;
   /** Joins and removals of nodes in order of time, for a system with a ring. */

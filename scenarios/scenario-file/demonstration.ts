@@ -6,7 +6,7 @@
 import type { SystemUnderTest } from "../../properties/contracts/system-checks.ts";
 import { isOwn } from "../engine/overrides/own-expectations.ts";
 import { resolveClientSettings } from "../engine/runner/prepare/client-settings.ts";
-import type { Case, Expectation, Scenario } from "../engine/scenario.ts";
+import type { Case, Expectation, Scenario, Topology } from "../engine/scenario.ts";
 import { isObject } from "../inputs/parsing.ts";
 import type { Entry } from "./entry.ts";
 import { servesRequests } from "./expect/case-expectations.ts";
@@ -78,7 +78,12 @@ export function markEditedExpectations(
 /** Returns a case with all of its setup except defaults, whose copied expectations are optional. */
 function toOptionalCase({ column: _, client: own = {}, ...fileCase }: Case, read: Scenario): Case {
   const { topology = read.topology, faults = read.faults, duration = read.duration } = fileCase;
-  const { warmStart, placement, ...layout } = topology;
+  const {
+    warmStart,
+    placement,
+    probePlacement = read.topology.probePlacement,
+    ...layout
+  } = topology;
   const written = fileCase.expect.filter(isOwn).map((each): Expectation => {
     if (editedExpectations.has(each)) return each;
     const { isRequired: _, ...optional } = each;
@@ -110,6 +115,7 @@ function toOptionalCase({ column: _, client: own = {}, ...fileCase }: Case, read
     }),
     topology: {
       ...layout,
+      ...(probePlacement && { probePlacement }),
       ...(warmStart && { warmStart }),
       ...(placement && placement !== "fixed" && { placement }),
     },
@@ -131,6 +137,19 @@ const sharedFields = {
   settle: [],
 } as const;
 
+/** The shared placement overrides that of each case, unless its probe makes it the default, "fixed". */
+function sharePlacementProbe(shared: { topology?: Topology }, fullCases: readonly Case[]): void {
+  const { topology } = shared;
+  if (!topology?.placement || !fullCases.some((each) => each.topology!.probePlacement)) return;
+  const probePlacement: Topology["probePlacement"] = (maxEvents, caseName) => {
+    const found = topology.probePlacement?.(maxEvents) ?? {};
+    const own = fullCases.find(({ name }) => name === caseName)?.topology;
+    if (!found.changes || !own?.placement || own.probePlacement?.(maxEvents).changes) return found;
+    return { ...found, changes: { ...found.changes, placement: own.placement } };
+  };
+  shared.topology = { ...topology, probePlacement };
+}
+
 /** Moves what the file says for all cases to the scenario, where a program can replace it. */
 function shareSetup(fullCases: readonly Case[], keysByCase: readonly (readonly string[])[]) {
   const shared: Record<string, unknown> = {};
@@ -145,5 +164,6 @@ function shareSetup(fullCases: readonly Case[], keysByCase: readonly (readonly s
     for (const each of cases)
       if (JSON.stringify(each[field]) === JSON.stringify(value)) delete each[field];
   }
+  sharePlacementProbe(shared, fullCases);
   return { shared: shared as Partial<Scenario>, cases };
 }

@@ -54,6 +54,7 @@ export function finishScenario(
   options: ParseScenarioOptions,
 ): Scenario {
   for (const note of formatNotes(parsed.notes)) options.onNote?.(note);
+  if (options.onNote) parsed.probeNotes?.watch(options.onNote);
   return makeEditable(attachNotes(parsed), text, options);
 }
 

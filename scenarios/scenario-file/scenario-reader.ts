@@ -28,7 +28,7 @@ import { readFailureRates } from "./failure-rates.ts";
 import { type FileFault, rejectMissingIndexes } from "./faults.ts";
 import { type FileSetup, readFileSetup } from "./file-setup.ts";
 import type { FileNote } from "./notes.ts";
-import { needsFixedPlacement } from "./placement-fallback.ts";
+import { ProbeNotes, withPlacementProbe } from "./placement-fallback.ts";
 import { readPresentation } from "./presentation.ts";
 import { readEnding, readRandomFaults } from "./run-options.ts";
 import { seedSchema } from "./schema/schema.ts";
@@ -54,6 +54,7 @@ export interface ParseScenarioOptions {
   /**
    * Receives a sentence for each key that only some of the listed systems follow, and for each
    * assumed setting that can decide an expectation. The same sentences are in the scenario's `source`.
+   * A note about the placement comes with the first run, and is in its result's `source`.
    */
   readonly onNote?: (sentence: string) => void;
   /**
@@ -98,12 +99,13 @@ export function openSource(source: ScenarioSource, changes: ScenarioOrigin["edit
   };
   const readSetup = (document: ParsedDocument) =>
     readFileSetup(new Entry(document), source.options.readTable && readTable);
+  const probeNotes = new ProbeNotes();
   return splitCases(edited, edits, source.options.keepsCaseValues).map((each) => ({
     ...each,
     source,
     edits,
     tables,
-    readSetup,
+    probeNotes,
     setup: readSetup(each.document),
   }));
 }
@@ -113,6 +115,7 @@ type OpenedCase = ReturnType<typeof openSource>[number];
 export interface ParsedScenario {
   readonly scenario: Scenario;
   readonly notes: readonly FileNote[];
+  readonly probeNotes?: ProbeNotes | undefined;
 }
 
 type ParsedCase = ParsedScenario & { readonly keys: KeyReport };
@@ -127,7 +130,7 @@ export function readScenarioSource(
   const scenarios = parts.map((part) => part.scenario);
   const fileCases = opened.flatMap(({ fileCase }) => fileCase ?? []);
   const combined = fileCases.length === 0 ? scenarios[0]! : combineCases(scenarios, fileCases);
-  const { setup, source, edits } = opened[0]!;
+  const { setup, source, edits, probeNotes } = opened[0]!;
   const { fields } = setup;
   const notes = parts.flatMap((part) => part.notes);
   const demonstration = readDemonstration(fields.demonstration);
@@ -143,6 +146,7 @@ export function readScenarioSource(
   return {
     scenario: scenario(demonstration ? toDemonstration(read, demonstration, fileCases) : read),
     notes,
+    ...(scenarios.some(({ topology }) => topology.probePlacement) && { probeNotes }),
   };
 }
 
@@ -247,14 +251,14 @@ function readCase(opened: OpenedCase, modules: SystemModules): ParsedCase {
   rejectMissingIndexes(faults, setup.table);
   for (const [index, each] of cases.entries())
     validateCase(built, each, faults, fields.workload ?? systems[index]!.file.entry);
-  const timerPhases = edits["topology.timerPhases"] ?? "fixed";
-  const pins = { "topology.placement": "fixed", "topology.timerPhases": timerPhases };
   const hasPlacement = Object(fields.topology?.value).placement !== undefined;
-  if (hasPlacement || !needsFixedPlacement(built, pins)) return { scenario: built, notes, keys };
-  const pinned = { ...opened, setup: opened.readSetup(applyEdits(document, pins)) };
-  const describe = () => "placement and timerPhases are fixed, or a fault would have no effect";
-  const note = { position: fields.faults!.describe("", "key"), describe };
-  return { scenario: readCase(pinned, modules).scenario, notes: [...notes, note], keys };
+  if (hasPlacement || !fields.faults) return { scenario: built, notes, keys };
+  const position = fields.faults.describe("", "key");
+  return {
+    scenario: scenario(withPlacementProbe(built, position, opened.probeNotes)),
+    notes,
+    keys,
+  };
 }
 
 function hashDescription({ source, tables }: OpenedCase): string {

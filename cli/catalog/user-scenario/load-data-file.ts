@@ -123,7 +123,7 @@ export async function loadDataFile(
   const onNote = (note: string) => err?.write(`quorate: note: ${printable(note)}\n`);
   for (const note of textNotes) onNote(note);
   const notes = systems ? await selectNotes(file, systems) : file.notes;
-  return finishScenario({ scenario, notes }, text, { ...file.options, onNote });
+  return finishScenario({ ...file, notes }, text, { ...file.options, onNote });
 }
 
 /**

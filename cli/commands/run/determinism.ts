@@ -25,7 +25,14 @@ export function findDifference(
   if (runDifference !== undefined) return `two runs with the same seed differ ${runDifference}`;
 
   const maxEvents = Math.min(checkedEvents, options.maxEvents ?? checkedEvents);
-  const checked = runScenario(scenario, { ...options, record: true, mode: "check", maxEvents });
+  const probeLimit = options.maxEvents ?? Number.POSITIVE_INFINITY;
+  const checked = runScenario(scenario, {
+    ...options,
+    record: true,
+    mode: "check",
+    maxEvents,
+    probeLimit,
+  });
   const inCheckMode = compareWithCheckMode(first, checked, maxEvents);
   return inCheckMode === undefined ? undefined : `check mode differs ${inCheckMode}`;
 }

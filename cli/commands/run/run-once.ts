@@ -15,6 +15,7 @@ import { getMetrics, toReleasedMetric } from "../../../properties/results/metric
 import type { RunResult } from "../../../properties/results/run-result.ts";
 import { noPicture, renderOverviewPicture } from "../../../reports/overview/picture.ts";
 import { listInjectedBugs } from "../../../reports/panels/announcements.ts";
+import { probePlacements } from "../../../scenarios/engine/placement.ts";
 import { listAnswerCases } from "../../../scenarios/engine/runner/evaluate/answer.ts";
 import { listUnknownLeadNames } from "../../../scenarios/engine/runner/evaluate/lead.ts";
 import { findNearestName } from "../../../sim/parts/text/nearest.ts";
@@ -157,6 +158,7 @@ export function announceRun(io: Io, request: RunRequest, header = renderHeader(i
   }
   const warning = warnAboutSize(request);
   if (warning !== undefined) io.err.write(warning);
+  probePlacements(request.scenario, request.parameters.maxEvents);
 }
 
 function renderHeader(io: Io, request: RunRequest): string {

@@ -1,4 +1,5 @@
 import { basename } from "node:path";
+import { probePlacements } from "../../../scenarios/engine/placement.ts";
 import { countText } from "../../../sim/parts/text/number-text.ts";
 import { watchInterruption } from "../../process/interruption.ts";
 import { UsageError } from "../../process/usage-error.ts";
@@ -86,9 +87,12 @@ async function sweepInto(
 ): Promise<Summary> {
   const { jobs, redis, flags, isOpenEnded = false } = request;
   const printsDetails = !flags.json && !flags.quiet;
-  const interruption = watchInterruption(io);
   const header = printsDetails ? formatter.renderHeader() : "";
   io.out.write(header);
+  // Workers cannot print the probes' notes. A matrix has its own faults and placement.
+  for (const each of request.plan.matrix ? [] : request.requested)
+    probePlacements(each, request.plan.manner.maxEvents);
+  const interruption = watchInterruption(io);
   const resumed = folder?.journal.earlierRuns.length ?? 0;
   if (printsDetails && resumed > 0)
     io.out.write(`resumed  ${countText(resumed)} runs were already complete\n`);

@@ -88,8 +88,13 @@ function describeSetup(scenario: Scenario, scenarioCase: Case, changed: readonly
   return canonicalText({
     ...{ faults, workload, tenants, duration, settle },
     ...own,
-    // Unless the file sets these two, which `deploymentKeys` shows, they follow from its faults.
-    topology: { ...(own.topology ?? scenario.topology), placement: null, timerPhases: null },
+    // Unless the file sets the placement and timer phases, which `deploymentKeys` shows, they follow from its faults.
+    topology: {
+      ...(own.topology ?? scenario.topology),
+      placement: null,
+      probePlacement: null,
+      timerPhases: null,
+    },
     level: column?.level,
     openReads: listOpenReads(scenario, scenarioCase, changed),
     system: system.name,

@@ -2,6 +2,7 @@
 
 import { labLimits } from "../../../../reports/browser/lab-protocol.ts";
 import { editScenario } from "../../../../scenarios/engine/overrides/edit-scenario.ts";
+import { probePlacements } from "../../../../scenarios/engine/placement.ts";
 import type { Scenario } from "../../../../scenarios/engine/scenario.ts";
 import { InputError, isObject } from "../../../../scenarios/inputs/parsing.ts";
 import { parseScenarioDocument } from "../../../../scenarios/scenario-file/document.ts";
@@ -27,11 +28,12 @@ export interface LabFile {
 
 /** @throws InputError that starts with the file, line and column */
 export async function parseLabFile(text: string): Promise<LabFile> {
-  // The reader simulates the run up to its last fault, so the size must be checked before.
+  // The placement probe simulates the run up to its last fault, so the size must be checked before.
   const [setup] = readLabSetups(text);
   const notes: string[] = [];
   const onNote = (note: string) => notes.push(note);
   const scenario = await parseScenario(text, { name: labFileName, onNote });
+  probePlacements(scenario);
   return { scenario, setup: setup!, notes };
 }
 

@@ -193,11 +193,11 @@ async function loadFile({ state, edits }: LabRequest): Promise<LoadedScenario> {
   const controls = listControlNames(file);
   for (const edit of edits) {
     try {
-      const { placement } = file.scenario.topology;
+      const placement = getPlacement(file.scenario);
       text = editScenarioText(text, [expandEdit(edit, file)]);
       file = await parseLabFile(text);
       const isFaultEdit = edit.kind === "add" || "entry" in edit;
-      if (!isFaultEdit || file.scenario.topology.placement === placement) continue;
+      if (!isFaultEdit || getPlacement(file.scenario) === placement) continue;
       // Faults can change the default, but the leader that the user sees must stay where it is.
       const changes = [[["topology", "placement"], placement]] as const;
       text = editScenarioText(text, [{ kind: "keys", changes }]);
@@ -232,3 +232,6 @@ function renderResult({ result, cases }: RunRecording, hasQuestion: boolean): Ma
   ]);
   return markup`${hasQuestion && markup`<h2>${result.question}</h2>`}${renderAnswer(describeRunAnswer(result))}${views.length > 1 && renderScorecard(createRunScorecard(result))}${lead?.content}${lead?.findings}<section id="details">${inspectors}</section>`;
 }
+
+const getPlacement = ({ topology }: Scenario) =>
+  (topology.probePlacement?.().changes ?? topology).placement;

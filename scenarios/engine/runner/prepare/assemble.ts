@@ -114,6 +114,7 @@ export interface AssemblyOptions {
   readonly roles?: RoleResolution | undefined;
   /** Omits the initial items, which are slow to load. */
   readonly onlyValidates?: boolean | undefined;
+  readonly probeLimit?: number | undefined;
   /** The cases that are compared with this one, including itself. */
   readonly peers?: readonly FaultPeer[];
   /** Replaces the planned and the random faults, and changes nothing else. */
@@ -221,6 +222,7 @@ export function assemble(
     simulation,
     maxEvents: eventBudget,
     roles: options.roles,
+    probeLimit: options.probeLimit,
     restartTimes: servers.restartTimes,
   };
   return {

@@ -37,6 +37,8 @@ export interface FaultContext extends PlacesInput {
   readonly loadEnds: Duration;
   /** Limits the runs that are made to choose faults. */
   readonly maxEvents?: number | undefined;
+  /** Limits the run that resolves roles. */
+  readonly probeLimit?: number | undefined;
   readonly restartTimes?: Deployment["restartTimes"] | undefined;
 }
 
@@ -68,10 +70,10 @@ export function resolveFaultTargets(
 ): ReadonlyMap<FaultSpec, FaultOrigin> {
   const places = new FaultPlaces(context);
   const written = resolveFixedNames(schedule, places, context, firstIndex);
-  const resolveUntil = (probeEnd: number) => {
+  const resolveUntil = (probeEnd: number, maxEvents?: number) => {
     let faults = written;
     while (faults.some((fault) => hasRoleTarget(fault, places)))
-      faults = resolveRoles(faults, places, context, probeEnd);
+      faults = resolveRoles(faults, places, context, probeEnd, maxEvents);
     return new Map(faults.map(({ spec, origin }) => [endWithWorkload(spec, context), origin]));
   };
   const { roles, loadEnds } = context;
@@ -81,8 +83,11 @@ export function resolveFaultTargets(
     // The role may exist by the time of its fault, like the leader of a GSI that is added later.
     if (!(error instanceof FaultError)) throw error;
   }
-  return resolveUntil(loadEnds);
+  return resolveUntil(loadEnds, roles === "initial" ? maxValidationEvents : context.probeLimit);
 }
+
+/** Validation must be quick. If it cannot reach a fault, the run reports a missing role. */
+const maxValidationEvents = 50_000;
 
 /** Validates the faults, and resolves those that name no role. */
 export function resolveFixedNames(
@@ -121,6 +126,7 @@ function resolveRoles(
   places: FaultPlaces,
   context: FaultContext,
   probeEnd: number,
+  maxEvents: number | undefined,
 ): readonly DerivedFault[] {
   let resolved = faults;
   let isProbeOutdated = false;
@@ -140,11 +146,20 @@ function resolveRoles(
       return pending.has(fault) ? createPlaceholder(spec) : createRunFault(spec);
     }),
     (index) => resolve(faults[index]!),
+    maxEvents,
   );
   const lastStart = Math.max(...[...pending].map(({ spec }) => spec.from));
   probe.runUntil(Math.min(probeEnd, lastStart), () => isProbeOutdated);
   // The run ended before these faults started.
-  for (const fault of [...pending]) resolve(fault);
+  for (const fault of [...pending]) {
+    try {
+      resolve(fault);
+    } catch (error) {
+      if (!(error instanceof FaultError && probe.isCutShort())) throw error;
+      // The role may exist by the time of its fault.
+      resolved = resolved.filter((each) => each !== fault);
+    }
+  }
   return resolved;
 }
 

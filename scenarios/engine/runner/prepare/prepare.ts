@@ -8,7 +8,8 @@ import type { Workload } from "../../../../sim/client/workload/workload.ts";
 import type { FaultSpec } from "../../../../sim/faults/schedule.ts";
 import type { System } from "../../../../sim/kernel/system.ts";
 import { hasName } from "../../../../sim/parts/settings/setting.ts";
-import { applyTopologyChanges } from "../../overrides/topology-changes.ts";
+import { applyTopologyChanges, readTopologyChanges } from "../../overrides/topology-changes.ts";
+import { probeCase } from "../../placement.ts";
 import { type Case, resolveScenario, type Scenario, withCaseSetup } from "../../scenario.ts";
 import { type Assembled, assemble } from "./assemble.ts";
 import { getSdkOptions, resolveClientSettings } from "./client-settings.ts";
@@ -28,6 +29,8 @@ export interface PrepareOptions {
   readonly roles?: RoleResolution;
   /** Omits the initial items, so the cases must not be run. */
   readonly onlyValidates?: boolean;
+  /** Stops the probes of the placement and the fault targets after this many events. */
+  readonly probeLimit?: number | undefined;
 }
 
 export interface PreparedCase {
@@ -41,7 +44,7 @@ export interface PreparedCase {
 /** Returns every case, ready to run. */
 export function prepare(
   source: Scenario,
-  { seed, changes, workload, roles, onlyValidates }: PrepareOptions,
+  { seed, changes, workload, roles, onlyValidates, probeLimit }: PrepareOptions,
 ): readonly PreparedCase[] {
   const resolved = resolveScenario(source, { seed, changes });
   const { scenario, settings } = applyTopologyChanges(resolved, changes);
@@ -68,14 +71,21 @@ export function prepare(
     const sdk = getSdkOptions(given, clientChanges);
     const options = { seed, system, clientSettings, sdk, workload, roles, peers, onlyValidates };
     const name = formatCaseName({ ...chosen, system });
-    const assembled = assemble(scenario, chosen, options);
+    const pins = roles === "initial" ? undefined : probeCase(scenario, chosen, probeLimit).changes;
+    const placed = pins
+      ? {
+          ...scenario,
+          topology: { ...scenario.topology, ...pins, ...readTopologyChanges(changes) },
+        }
+      : scenario;
+    const assembled = assemble(placed, chosen, { probeLimit, ...options });
     function assembleWithout(disabled: readonly number[]): Assembled {
       const all = [...(chosen.faults ?? scenario.faults)];
       for (const { index, written } of assembled.origins!.values()) all[index] = written;
       const faults = all.flatMap(
         (spec, at): FaultSpec => (disabled.includes(at) ? { ...spec, disabled: true } : spec),
       );
-      return assemble(scenario, chosen, { ...options, faults });
+      return assemble(placed, chosen, { ...options, faults });
     }
     return { chosen, name, assembled, assembleWithout };
   });

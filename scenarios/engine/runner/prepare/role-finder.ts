@@ -61,6 +61,7 @@ export function startProbe(
   input: FinderInput,
   faults: readonly Fault[],
   replaceFault: SimulationOptions["replaceFault"] = () => undefined,
+  maxEvents = Number.POSITIVE_INFINITY,
 ) {
   const finder = new RoleFinder(input);
   const simulation = createSimulation({
@@ -70,6 +71,7 @@ export function startProbe(
     observers: [finder.observer],
     faults,
     replaceFault,
+    maxEvents,
   });
   /** @throws FaultError if a role cannot be resolved */
   function runUntil(end: number, isDone: () => boolean): void {
@@ -82,7 +84,7 @@ export function startProbe(
       if (error instanceof FaultError) throw error;
     }
   }
-  return { finder, runUntil };
+  return { finder, runUntil, isCutShort: () => simulation.events > maxEvents };
 }
 
 export class RoleFinder {

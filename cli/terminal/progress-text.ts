@@ -1,7 +1,7 @@
 /** Combines the reports of all threads into the text of the progress line. */
 
 import type { Activity } from "../../sim/kernel/activity.ts";
-import { countText } from "../../sim/parts/text/number-text.ts";
+import { countOf } from "../../sim/parts/text/number-text.ts";
 import { printable } from "./printable.ts";
 
 interface Position {
@@ -77,7 +77,7 @@ function describeThread({ activity: { phase, caseName, until = 0 }, positions }:
   const left = remaining > 0 && speed > 0 && `${formatTimeLeft(remaining / speed / 1_000)} left`;
   const time = formatSeconds(virtualTime) + (remaining > 0 ? ` of ${formatSeconds(until)}` : "");
   return [
-    join(named, time, `${countText(events)} events`, left),
+    join(named, time, countOf(events, "event"), left),
     join(named, time, left),
     join(named, left),
     join(phase, left),

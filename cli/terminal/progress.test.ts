@@ -1,4 +1,6 @@
+import { execFileSync } from "node:child_process";
 import test from "ava";
+import { createTestCli } from "../commands.test-helper.ts";
 import { memoryIo } from "../memory-io.test-helper.ts";
 import { withProgress } from "./progress.ts";
 import { ProgressText } from "./progress-text.ts";
@@ -73,4 +75,20 @@ test("the line follows the thread that has been busy longest, even if it reports
   t.is(text.format(9_000, 79), "0:09 0 of 2 runs, recording");
   text.add({ thread: 1, activity: undefined }, 9_000);
   t.is(text.format(10_000, 79), "0:10 0 of 2 runs, settling");
+});
+
+test("the built program draws the line while its main thread is busy", (t) => {
+  const program = `
+    import { openSync, readFileSync } from "node:fs";
+    import { withProgress } from "${new URL("../../dist/cli/terminal/progress.js", import.meta.url)}";
+    const err = { isTerminal: true, descriptor: openSync("screen", "w"), write() {} };
+    const { io, start, stop } = withProgress({ out: err, err, now: () => new Date() });
+    start();
+    io.showProgress("busy");
+    while (!/busy.+busy/s.test(readFileSync("screen", "utf8")));
+    stop();`;
+  const options = { cwd: createTestCli(t).directory, timeout: 60_000 };
+  t.notThrows(() =>
+    execFileSync(process.execPath, ["--input-type=module", "-e", program], options),
+  );
 });

@@ -1,4 +1,5 @@
 import { type Command, Option } from "commander";
+import { probePlacements } from "../../../scenarios/engine/placement.ts";
 import { readScenarioIndex } from "../../catalog/scenario-index.ts";
 import { reportOption } from "../../options/report-flag.ts";
 import { type SdkFlag, sdkOption, sdkSetting } from "../../options/sdk-flag.ts";
@@ -100,6 +101,8 @@ const examples = formatExamples(
 async function compareNamed(io: Io, name: string, flags: CompareFlags): Promise<ExitCode> {
   const request = await readComparison(io, name, flags);
   const { seeds } = request;
+  // Workers cannot print the probes' notes.
+  probePlacements(request.scenario);
   if (flags.pacelc) return comparePacelc(io, request);
   return seeds === undefined ? compareOnce(io, request) : compareSeeds(io, request, seeds);
 }

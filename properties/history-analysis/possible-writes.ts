@@ -53,6 +53,28 @@ export function mayProduce(write: Operation, value: Value | undefined): boolean 
   return write.outcome === "ok" ? value === write.result : typeof value === "number";
 }
 
+const noItem = Symbol("no item");
+const anyNumber = Symbol("any number");
+
+export type ValueKey = Value | symbol;
+
+/** The key of a write in an index by value. Without a write, there is no item. */
+export function getValueKey(write: Operation | undefined): ValueKey {
+  if (write === undefined || write.kind === "delete") return noItem;
+  if (write.kind === "put") return write.argument ?? noItem;
+  return write.outcome === "ok" ? (write.result ?? noItem) : anyNumber;
+}
+
+/** Lists the keys of the writes that may produce one of these values. */
+export function listValueKeys(values: readonly (Value | undefined)[]): ValueKey[] {
+  const keys = new Set<ValueKey>();
+  for (const value of values) {
+    keys.add(value ?? noItem);
+    if (typeof value === "number") keys.add(anyNumber);
+  }
+  return [...keys];
+}
+
 /** Whether the item may have had this value, where undefined means no item. */
 export const isPossibleValue = (
   { writes, untouched }: PossibleStates,

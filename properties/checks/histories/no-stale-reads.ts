@@ -18,7 +18,6 @@ import {
   indexAcknowledgedWrites,
 } from "../../history-analysis/staleness/acknowledged-writes.ts";
 import { indexFreshness } from "../../history-analysis/staleness/freshness-by-value.ts";
-import { mayHold } from "../../history-analysis/staleness/item-states.ts";
 import { checkQueries } from "../../history-analysis/staleness/stale-queries.ts";
 import { listStaleReads } from "../../history-analysis/staleness/stale-reads.ts";
 import { findConflictingReads } from "../../history-analysis/staleness/write-order.ts";
@@ -168,9 +167,7 @@ function checkAmbiguousReads(
       };
     }
     const isExplained = (read: Operation): boolean =>
-      states
-        .listCurrent(read)
-        .some((state) => (read.siblings ?? [read.result]).some((value) => mayHold(state, value)));
+      states.listCurrentByValue(read, read.siblings ?? [read.result]).length > 0;
     undecided += reads.filter((read) => !isExplained(read)).length;
   }
   if (undecided === 0) return undefined;

@@ -7,9 +7,12 @@
 import { getEnd, getStart, precedes } from "../../../sim/client/event-order.ts";
 import type { Operation } from "../../../sim/client/history.ts";
 import { countBefore, countUpTo } from "../../../sim/parts/collections/count-before.ts";
+import { groupBy } from "../../../sim/parts/collections/group-by.ts";
 import {
   findPossibleWrites,
+  getValueKey,
   groupWritesByItem,
+  listValueKeys,
   mayProduce,
   type PossibleStates,
 } from "../possible-writes.ts";
@@ -40,7 +43,10 @@ function indexItem(writes: readonly Operation[]): (read: Operation) => Freshness
     .filter(({ outcome }) => outcome === "ok")
     .sort((one, other) => getEnd(one) - getEnd(other));
   // A write with an unknown outcome can take effect at any later time.
-  const open = writes.filter(({ outcome }) => outcome !== "ok" && outcome !== "fail");
+  const open = groupBy(
+    writes.filter(({ outcome }) => outcome !== "ok" && outcome !== "fail"),
+    getValueKey,
+  );
   const ends = acknowledged.map(getEnd);
   let [latest, earliest] = [-Infinity, Infinity];
   const latestStarts = acknowledged.map((each) => (latest = Math.max(latest, getStart(each))));
@@ -48,19 +54,19 @@ function indexItem(writes: readonly Operation[]): (read: Operation) => Freshness
     .toReversed()
     .map((each) => (earliest = Math.min(earliest, getStart(each))))
     .reverse();
-  const byValue = new Map(
-    acknowledged.map((each) => [each.kind === "put" ? each.argument : each.result, each]),
-  );
-  const wasWritten = (value: Operation["result"]): boolean =>
-    (byValue.has(value) && mayProduce(byValue.get(value)!, value)) ||
-    writes.some((write) => mayProduce(write, value));
+  const written = new Set(writes.map(getValueKey));
+  const wasWritten: ValueTest = (value) => listValueKeys([value]).some((key) => written.has(key));
   return (read) => {
     const replacedBefore = latestStarts[countBefore(ends, getStart(read)) - 1] ?? -Infinity;
     const nearby = acknowledged.slice(
       countBefore(ends, replacedBefore),
       countUpTo(earliestStarts, getEnd(read)),
     );
-    return classifyRead(read, nearby.concat(open), wasWritten);
+    if (open.size === 0) return classifyRead(read, nearby, wasWritten);
+    const matching = listValueKeys(read.siblings ?? [read.result]).flatMap(
+      (key) => open.get(key) ?? [],
+    );
+    return classifyRead(read, nearby.concat(matching), wasWritten);
   };
 }
 

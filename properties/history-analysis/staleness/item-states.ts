@@ -18,7 +18,13 @@ import type { Operation } from "../../../sim/client/history.ts";
 import { countBefore, countUpTo } from "../../../sim/parts/collections/count-before.ts";
 import { groupBy } from "../../../sim/parts/collections/group-by.ts";
 import type { Value } from "../../../sim/parts/requests/condition.ts";
-import { getEffectDeadline, mayProduce } from "../possible-writes.ts";
+import {
+  getEffectDeadline,
+  getValueKey,
+  listValueKeys,
+  mayProduce,
+  type ValueKey,
+} from "../possible-writes.ts";
 
 export interface ItemState {
   /** Undefined if the item has not been written yet, or has expired. */
@@ -35,28 +41,35 @@ type StatePredicate = (state: ItemState) => boolean;
 
 const beforeFirstInstant = -1;
 
-export class ItemStates {
+/** Up to this number of states, a scan costs less than an index by value. */
+const maxScannedStates = 32;
+
+type Values = readonly (Value | undefined)[];
+
+/** Some or all states of an item, indexed by time. */
+export class Timeline {
   /** Sorted by `at`. */
   readonly all: readonly ItemState[];
   /**
    * A write with an unknown outcome can take effect at any later time, so it is never replaced.
    * These states have their own list, because a search of `all` could never stop before them.
    */
-  private readonly neverReplaced: readonly ItemState[];
-  /** At each index, the latest instant at which that state or an earlier one was replaced. */
-  private readonly latestReplacementUpTo: readonly number[];
+  private readonly neverReplaced: ItemState[] = [];
+  private readonly replaced: ItemState[] = [];
+  /** At each index of `replaced`, the latest `until` of that state or an earlier one. */
+  private readonly latestReplacementUpTo: number[] = [];
 
-  /** @param timeToLive the shortest time for which a write is visible, if every write expires */
-  constructor(writes: readonly Operation[], timeToLive?: number) {
-    const written = writes.map((write) => createState(write, getStart(write)));
-    const states = [createState(undefined, beforeFirstInstant), ...written];
-    markReplaced(states, realTimeOrder);
-    for (const log of groupByLog(written)) markReplaced(log, logOrder);
-    if (timeToLive !== undefined)
-      for (const state of written) states.push(createExpiredState(state, timeToLive));
-    this.all = states.sort((one, other) => one.at - other.at);
-    this.neverReplaced = this.all.filter(({ replacedBy }) => replacedBy === undefined);
-    this.latestReplacementUpTo = listLatestReplacements(this.all);
+  constructor(all: readonly ItemState[]) {
+    this.all = all;
+    let latest = beforeFirstInstant;
+    for (const state of all) {
+      if (state.replacedBy === undefined) this.neverReplaced.push(state);
+      else {
+        latest = Math.max(latest, state.until);
+        this.replaced.push(state);
+        this.latestReplacementUpTo.push(latest);
+      }
+    }
   }
 
   /** Lists the states that may have been current at some time during the read. */
@@ -64,12 +77,44 @@ export class ItemStates {
     const start = getStart(read);
     const end = getEnd(read);
     const current = this.neverReplaced.slice(0, countUpTo(this.neverReplaced, end));
-    let index = countUpTo(this.all, end) - 1;
+    let index = countUpTo(this.replaced, end) - 1;
     for (; index >= 0 && this.latestReplacementUpTo[index]! >= start; index -= 1) {
-      const state = this.all[index]!;
-      if (state.replacedBy !== undefined && state.until >= start) current.push(state);
+      const state = this.replaced[index]!;
+      if (state.until >= start) current.push(state);
     }
     return current;
+  }
+}
+
+export class ItemStates extends Timeline {
+  private byValue: Map<ValueKey, Timeline> | undefined;
+
+  /** @param timeToLive the shortest time for which a write is visible, if every write expires */
+  constructor(writes: readonly Operation[], timeToLive?: number) {
+    super(listStates(writes, timeToLive));
+  }
+
+  /** Counts the states that may hold the value. */
+  countByValue(value: Value | undefined): number {
+    return this.listTimelines([value]).reduce((sum, { all }) => sum + all.length, 0);
+  }
+
+  /** Like `listCurrent`, for the states that may hold one of the values. */
+  listCurrentByValue(read: OperationSpan, values: Values): ItemState[] {
+    return this.listTimelines(values).flatMap((each) => each.listCurrent(read));
+  }
+
+  /** Like `findOutdated`, for a read that returned these values. */
+  findOutdatedByValue(read: OperationSpan, values: Values): ItemState | undefined {
+    const explains: StatePredicate = (state) => values.some((value) => mayHold(state, value));
+    if (this.all.length <= maxScannedStates) return this.findOutdated(read, explains);
+    let latest = Number.NEGATIVE_INFINITY;
+    for (const timeline of this.listTimelines(values)) {
+      if (timeline.listCurrent(read).length > 0) return undefined;
+      const last = timeline.all[countBefore(timeline.all, getStart(read)) - 1];
+      if (last !== undefined) latest = Math.max(latest, last.at);
+    }
+    return this.findLastAmong(countUpTo(this.all, latest), explains);
   }
 
   /**
@@ -78,7 +123,7 @@ export class ItemStates {
    */
   findOutdated(read: OperationSpan, explainsResult: StatePredicate): ItemState | undefined {
     if (this.listCurrent(read).some(explainsResult)) return undefined;
-    return this.findLastBefore(getStart(read), explainsResult);
+    return this.findLastAmong(countBefore(this.all, getStart(read)), explainsResult);
   }
 
   /**
@@ -89,15 +134,25 @@ export class ItemStates {
     const isOwnWrite = ({ write }: ItemState): boolean =>
       write?.client === read.client && write.outcome === "ok" && precedes(write, read);
     // The initial state justifies every omission, so the search always finds a state.
-    const latest = this.findLastBefore(
-      getStart(read),
+    const latest = this.findLastAmong(
+      countBefore(this.all, getStart(read)),
       (state) => justifiesOmission(state) || isOwnWrite(state),
     )!;
     return !justifiesOmission(latest);
   }
 
-  private findLastBefore(instant: number, matches: StatePredicate): ItemState | undefined {
-    let index = countBefore(this.all, instant) - 1;
+  private listTimelines(values: Values): Timeline[] {
+    if (this.byValue === undefined) {
+      this.byValue = new Map();
+      for (const [key, states] of groupBy(this.all, ({ write }) => getValueKey(write)))
+        this.byValue.set(key, new Timeline(states));
+    }
+    return listValueKeys(values).flatMap((key) => this.byValue!.get(key) ?? []);
+  }
+
+  /** Searches the first `count` states. */
+  private findLastAmong(count: number, matches: StatePredicate): ItemState | undefined {
+    let index = count - 1;
     while (index >= 0 && !matches(this.all[index]!)) index -= 1;
     return this.all[index];
   }
@@ -125,12 +180,14 @@ const createExpiredState = (state: ItemState, timeToLive: number): ItemState => 
   at: toTime(state.at) + timeToLive,
 });
 
-function listLatestReplacements(states: readonly ItemState[]): readonly number[] {
-  let latest = beforeFirstInstant;
-  return states.map(({ replacedBy, until }) => {
-    if (replacedBy !== undefined) latest = Math.max(latest, until);
-    return latest;
-  });
+function listStates(writes: readonly Operation[], timeToLive: number | undefined): ItemState[] {
+  const written = writes.map((write) => createState(write, getStart(write)));
+  const states = [createState(undefined, beforeFirstInstant), ...written];
+  markReplaced(states, realTimeOrder);
+  for (const log of groupByLog(written)) markReplaced(log, logOrder);
+  if (timeToLive !== undefined)
+    for (const state of written) states.push(createExpiredState(state, timeToLive));
+  return states.sort((one, other) => one.at - other.at);
 }
 
 /**

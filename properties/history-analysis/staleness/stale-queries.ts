@@ -16,7 +16,8 @@ import { getRegionlessItemName } from "../global-item-name.ts";
 import { hasObservedWrite } from "../observed-writes.ts";
 import { getEffectDeadline, getOperationItem } from "../possible-writes.ts";
 import { getReadType, type ReadType } from "../read-results.ts";
-import { compareSortKeys, matchesSortCondition } from "../sort-order.ts";
+import { compareSortKeys } from "../sort-order.ts";
+import { buildCandidateTree, type CandidateTree, listCandidates } from "./candidate-tree.ts";
 import { getLogPosition, type ItemState, type ItemStates, mayHold } from "./item-states.ts";
 import { indexWrittenItems, type WrittenItems } from "./written-items.ts";
 
@@ -103,9 +104,7 @@ const getSource = ({ range }: Operation): QueryFacts["source"] =>
 
 function checkTransaction(read: Operation, items: WrittenItems): Findings {
   const seen = read.parts!.map((part) =>
-    items
-      .getStates(getRegionlessItemName(part))
-      .findOutdated(read, (state) => mayHold(state, part.result)),
+    items.getStates(getRegionlessItemName(part)).findOutdatedByValue(read, [part.result]),
   );
   const stale = read.parts!.filter((_, index) => seen[index]);
   const absent = stale.filter(({ result }) => result === undefined);
@@ -138,12 +137,13 @@ class View {
   private readonly index: IndexDefinition | undefined;
   private readonly entries = new Map<ItemState, IndexEntry>();
   /** By partition key, in sort key order. A scan has the partition key "". */
-  private readonly candidates = new Map<string, Candidate[]>();
+  private readonly candidates = new Map<string, CandidateTree<Candidate>>();
 
   constructor(items: WrittenItems, { item, kind, range }: Operation, index?: IndexDefinition) {
     this.items = items;
     this.table = item?.table;
     this.index = index;
+    const byKey = new Map<string, Candidate[]>();
     for (const [name, writes] of items.writes) {
       const { key, sort } = getOperationItem(writes[0]!);
       if (nameItem(toItemKey({ table: this.table, key, sort })) !== name) continue;
@@ -156,14 +156,15 @@ class View {
         this.entries.set(state, entry);
         const id = `${entry.key}\n${entry.sort}`;
         const candidate = byEntry.get(id) ?? { states, sort: entry.sort, from: state.at, until: 0 };
-        if (!byEntry.has(id))
-          appendTo(this.candidates, kind === "scan" ? "" : entry.key, candidate);
+        if (!byEntry.has(id)) appendTo(byKey, kind === "scan" ? "" : entry.key, candidate);
         byEntry.set(id, candidate);
         candidate.until = Math.max(candidate.until, state.until);
       }
     }
-    for (const list of this.candidates.values())
+    for (const [key, list] of byKey) {
       list.sort((one, other) => compareSortKeys(one.sort, other.sort));
+      this.candidates.set(key, buildCandidateTree(list));
+    }
   }
 
   /** Returns the write that had replaced the first outdated item. */
@@ -217,15 +218,16 @@ class View {
         returned.length > 0 &&
         (first.range!.backwards ? -1 : 1) * compareSortKeys(sort, returned.at(-1)!.sort) < 0);
     const seen = new Set(returned.map((item) => this.getStates(item)));
-    const candidates = this.candidates.get(key) ?? [];
+    const candidates = listCandidates(
+      this.candidates.get(key),
+      start,
+      wanted,
+      first.range!.backwards,
+    );
     const omitted: Findings["omitted"] = { count: 0, own: 0 };
-    for (let step = 0; step < candidates.length; step += 1) {
-      const { states, sort, from, until } = candidates.at(
-        first.range!.backwards ? -1 - step : step,
-      )!;
-      if (from >= start || until < start) continue;
+    for (const { states, sort } of candidates) {
       if (!isReached(sort)) break;
-      if (!matchesSortCondition(wanted, sort) || seen.has(states)) continue;
+      if (seen.has(states)) continue;
       let place: IndexEntry | undefined;
       const isOutside = (state: ItemState): boolean => {
         const entry = this.entries.get(state);

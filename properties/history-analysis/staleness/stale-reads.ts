@@ -98,7 +98,7 @@ function compareByValue(read: Operation, name: string, items: WrittenItems): Mis
   const states = items.getStates(name);
   const values = read.siblings ?? [read.result];
   const explains = (state: ItemState): boolean => values.some((value) => mayHold(state, value));
-  const seen = states.findOutdated(read, explains);
+  const seen = states.findOutdatedByValue(read, values);
   if (seen === undefined) return undefined;
   return {
     age: read.invoked - toTime(seen.until),

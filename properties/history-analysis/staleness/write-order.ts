@@ -8,7 +8,7 @@ import { getEnd, getStart, precedes } from "../../../sim/client/event-order.ts";
 import type { Operation } from "../../../sim/client/history.ts";
 import { appendTo } from "../../../sim/parts/collections/group-by.ts";
 import type { Value } from "../../../sim/parts/requests/condition.ts";
-import { type ItemState, type ItemStates, mayHold } from "./item-states.ts";
+import { type ItemState, type ItemStates, Timeline } from "./item-states.ts";
 
 /** The read did not return some acknowledged write, so one of `successors` must have replaced it. */
 interface Omission {
@@ -49,15 +49,15 @@ export function findConflictingReads(
 
 function listOmissions(states: ItemStates, reads: readonly Operation[]) {
   const areSiblings = indexSiblings(states, reads);
+  const acknowledged = new Timeline(states.all.filter(({ write }) => write?.outcome === "ok"));
   const omissions = new Map<ItemState, Omission[]>();
   for (const read of reads) {
     const values = read.siblings ?? [read.result];
-    const current = states.listCurrent(read);
-    const returned = current.filter((state) => values.some((value) => mayHold(state, value)));
+    const returned = states.listCurrentByValue(read, values);
     if (returned.length === 0) continue;
-    for (const state of current) {
-      const { write } = state;
-      if (write?.outcome !== "ok" || !precedes(write, read) || returned.includes(state)) continue;
+    for (const state of acknowledged.listCurrent(read)) {
+      const write = state.write!;
+      if (!precedes(write, read) || returned.includes(state)) continue;
       const isMissed =
         values.every((value) => areSiblings(write.argument, value)) &&
         !returned.some((each) => each.write && precedes(write, each.write));
@@ -71,13 +71,12 @@ function listOmissions(states: ItemStates, reads: readonly Operation[]) {
  * If a read returned two values together, neither replaced the other. That proves nothing about a
  * value that was written twice, or if a delete may have removed one of the two.
  */
-function indexSiblings({ all }: ItemStates, reads: readonly Operation[]) {
+function indexSiblings(states: ItemStates, reads: readonly Operation[]) {
   const groups = new Map<Value | undefined, (readonly Value[])[]>();
-  if (!all.some(({ write }) => write?.kind === "delete"))
+  if (!states.all.some(({ write }) => write?.kind === "delete"))
     for (const { siblings = [] } of reads)
       for (const value of siblings) appendTo(groups, value, siblings);
-  const isUnique = (value: Value | undefined): boolean =>
-    all.filter((state) => mayHold(state, value)).length === 1;
+  const isUnique = (value: Value | undefined): boolean => states.countByValue(value) === 1;
   return (one: Value | undefined, other: Value | undefined): boolean =>
     (groups.get(one) ?? []).some((group) => group.includes(other!)) && [one, other].every(isUnique);
 }

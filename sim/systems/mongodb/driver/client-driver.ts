@@ -72,6 +72,7 @@ export const clientDriver: Role<DriverState, MongoMessage, never, DriverSetup> =
       primary: undefined,
       readable: [],
       waiting: [],
+      isWaitingSorted: true,
       recent: new Set(),
       older: new Set(),
       pool: createSessionPool(self, at),

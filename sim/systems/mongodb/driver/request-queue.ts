@@ -5,6 +5,7 @@
 
 import type { Address, Effects } from "../../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../../kernel/time.ts";
+import { countLeading } from "../../../parts/collections/binary-search.ts";
 import type { FailReason, Response } from "../../../parts/requests/operation.ts";
 import type { MongoMessage, MongoRequest, TransactionNumber } from "../messages.ts";
 import { assignTransactionNumber, type SessionPool } from "../retries/retryable-writes.ts";
@@ -28,6 +29,8 @@ export interface RequestQueueState {
   readonly pool: SessionPool;
   /** In arrival order. */
   waiting: QueuedRequest[];
+  /** False if `waiting` may not be sorted by `since`, for example after a clock jump. */
+  isWaitingSorted?: boolean | undefined;
   /** Request IDs from the last two monitoring intervals, used to detect network duplicates. */
   recent: Set<number>;
   older: Set<number>;
@@ -83,6 +86,9 @@ export function enqueueRequest(
   queued: QueuedRequest,
   effects: SenderEffects,
 ): void {
+  const last = state.waiting.at(-1);
+  state.isWaitingSorted =
+    last === undefined || (state.isWaitingSorted && last.since <= queued.since);
   state.waiting.push(queued);
   if (state.waiting.length === 1) scheduleSelectionTimeout(state, queued.since, effects);
 }
@@ -104,14 +110,20 @@ export function rejectTimedOutRequests(
   at: LocalTime,
   effects: SenderEffects,
 ): void {
-  const { waiting, setup } = state;
-  state.waiting = waiting.filter((queued) => {
-    if (at - queued.since < setup.config.serverSelectionTimeout) return true;
+  for (const queued of takeTimedOutRequests(state, at)) {
     const { request } = queued.request;
     finishRequest(state, queued, { kind: "rejected", request, reason: "no-primary" }, effects);
-    return false;
-  });
+  }
   scheduleSelectionTimeout(state, at, effects);
+}
+
+function takeTimedOutRequests(state: RequestQueueState, at: LocalTime): QueuedRequest[] {
+  const { waiting, setup } = state;
+  const hasTimedOut = ({ since }: QueuedRequest) =>
+    at - since >= setup.config.serverSelectionTimeout;
+  if (state.isWaitingSorted) return waiting.splice(0, countLeading(waiting, hasTimedOut));
+  state.waiting = waiting.filter((queued) => !hasTimedOut(queued));
+  return waiting.filter(hasTimedOut);
 }
 
 export function retryQueuedRequests(

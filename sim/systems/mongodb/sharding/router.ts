@@ -127,6 +127,7 @@ export const router: Role<RouterState, MongoMessage, never, RouterSetup> = {
       highestKnownVersion: 0,
       mapRequestedAt: at,
       waiting: [],
+      isWaitingSorted: true,
       recent: new Set(),
       older: new Set(),
       scatterGathers: new Map(),

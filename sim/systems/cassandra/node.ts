@@ -239,6 +239,7 @@ export const node: Role<NodeState, CassandraMessage, CassandraRecord, NodeSetup>
       timings: createInitialTimings(self, roundTrips),
       scoredAt: at,
       slowRead: (config.readTimeout / 2) as Duration,
+      speculativeCalls: new Set(),
       speculativeRetryAt: Number.POSITIVE_INFINITY,
       detectorRanAt: at,
       pausedAt: undefined,

@@ -74,7 +74,7 @@ export function coordinateRead(
   }
   // The local replica alone may already have completed the read.
   if (!state.reads.has(call)) return true;
-  scheduleSpeculativeRetry(state, at, effects);
+  watchForSlowRead(state, read, at, effects);
   watchReads(state, at, effects);
   return true;
 }
@@ -191,7 +191,7 @@ function beginStage(
   read.requiredResponses = getRequiredResponses(state, read.level);
   // The write of a read repair follows additional_write_policy, which ignores the level.
   read.slowAt = getSlowTime(state, stage === "repair" ? undefined : read.level, read.contacted);
-  scheduleSpeculativeRetry(state, at, effects);
+  watchForSlowRead(state, read, at, effects);
 }
 
 /** Merges the rows from all contacted replicas and repairs the stale ones. */
@@ -261,16 +261,29 @@ function respondToClient(
   effects.send(client, { kind: "done", request, value: itemValue(row, at) }, computeRowBytes(row));
 }
 
+function watchForSlowRead(
+  state: NodeState,
+  read: ReadCall,
+  at: LocalTime,
+  effects: CassandraEffects,
+): void {
+  if (!state.setup.config.speculativeRetry) return;
+  state.speculativeCalls.add(read.call);
+  scheduleSpeculativeRetry(state, at, effects);
+}
+
 /** Sets a single timer for the earliest speculative retry among the reads in progress. */
 function scheduleSpeculativeRetry(
   state: NodeState,
   at: LocalTime,
   effects: CassandraEffects,
 ): void {
-  if (!state.setup.config.speculativeRetry) return;
   let earliest = Number.POSITIVE_INFINITY;
-  for (const { slowAt: retryAt } of state.reads.values())
-    if (retryAt !== undefined && retryAt < earliest) earliest = retryAt;
+  for (const call of state.speculativeCalls) {
+    const retryAt = state.reads.get(call)?.slowAt;
+    if (retryAt === undefined) state.speculativeCalls.delete(call);
+    else if (retryAt < earliest) earliest = retryAt;
+  }
   const { speculativeRetryAt: timerDeadline } = state;
   if (earliest >= timerDeadline) return;
   state.speculativeRetryAt = earliest;
@@ -284,8 +297,9 @@ function scheduleSpeculativeRetry(
  */
 export function onSlowReads(state: NodeState, at: LocalTime, effects: CassandraEffects): void {
   state.speculativeRetryAt = Number.POSITIVE_INFINITY;
-  for (const read of [...state.reads.values()]) {
-    if (read.slowAt === undefined || read.slowAt > at) continue;
+  for (const call of [...state.speculativeCalls].sort((one, other) => one - other)) {
+    const read = state.reads.get(call);
+    if (read?.slowAt === undefined || read.slowAt > at) continue;
     read.slowAt = undefined;
     retrySpeculatively(state, read, at, effects);
   }

@@ -338,6 +338,8 @@ export interface NodeState {
   slowRead: Duration;
   /** The deadline of the speculative retry timer, or Infinity if it is not set. */
   speculativeRetryAt: number;
+  /** The keys of the `reads` that may have a `slowAt`. In an outage, most reads are already past it. */
+  readonly speculativeCalls: Set<number>;
   /** The time of the last failure detector run. */
   detectorRanAt: LocalTime;
   /** When the failure detector last detected a pause of this node. */

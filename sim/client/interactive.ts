@@ -12,7 +12,7 @@
 import { predates } from "../kernel/model-version.ts";
 import type { Duration, LocalTime } from "../kernel/time.ts";
 import { itemName } from "../parts/requests/item-key.ts";
-import type { PartDone, Response } from "../parts/requests/operation.ts";
+import type { PartDone, RequestId, Response } from "../parts/requests/operation.ts";
 import type { InteractiveCall, InteractiveStep } from "./call.ts";
 import {
   type ClientEffects,
@@ -27,7 +27,9 @@ import { scheduleThinkTime } from "./pacing.ts";
 import { scheduleReadBacks } from "./read-back.ts";
 import type { ErrorName } from "./retry-policy.ts";
 
-export const isSessionTimer = (timer: string): boolean => timer.startsWith("transaction-");
+const timerPrefix = "transaction-";
+
+export const isSessionTimer = (timer: string): boolean => timer.startsWith(timerPrefix);
 
 export function beginTransaction(
   state: ClientState,
@@ -100,7 +102,7 @@ function startThinkTime(session: Session, effects: ClientEffects): void {
 
 /** Sends the next step after think time, or ends the transaction if its request timed out. */
 export function onSessionTimer(state: ClientState, timer: string, effects: ClientEffects): void {
-  const session = listSessions(state).find((each) => sessionTimerName(each) === timer);
+  const session = state.sessions?.get(Number(timer.slice(timerPrefix.length)) as RequestId);
   if (session === undefined) return;
   if (session.phase === "thinking") return sendNextStep(state, session, effects);
   // A timeout before the commit is a definite failure. After the commit is sent, the outcome is
@@ -229,7 +231,7 @@ function startResponseTimer(
   effects.setTimer(sessionTimerName(session), timeout, timeout);
 }
 
-const sessionTimerName = ({ id }: Session): string => `transaction-${id}`;
+const sessionTimerName = ({ id }: Session): string => `${timerPrefix}${id}`;
 const listSessions = ({ sessions }: ClientState): readonly Session[] => [
   ...(sessions?.values() ?? []),
 ];

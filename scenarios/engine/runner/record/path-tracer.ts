@@ -136,7 +136,7 @@ export class PathTracer {
     const tagged = tag < 0 ? undefined : this.pathsById.get(tag);
     const isListed = isMessage && this.isListed?.(end, label);
     if (rank < 0 && tagged === undefined && !isListed) return;
-    const origin = rank < 0 ? -1 : findLatest(this.paths[rank]!.steps, cause);
+    const origin = rank < 0 ? -1 : recent.stepIndexes[cause & recent.mask]!;
     const isInherited = tag < 0 && rank >= 0 && this.isFollowed(this.paths[rank]!, origin, label);
     const path = isInherited ? this.paths[rank] : tagged;
     if (path === undefined && !isListed) return;
@@ -159,6 +159,7 @@ export class PathTracer {
     steps.push(step);
     if (event === undefined) return;
     recent.ranks[event & recent.mask] = path.rank;
+    recent.stepIndexes[event & recent.mask] = steps.length - 1;
     this.stepCount++;
   };
 
@@ -264,4 +265,6 @@ const createRecentEvents = (size: number) => ({
   causes: new Uint32Array(size),
   /** The rank of the event's path, or -1. */
   ranks: new Int16Array(size),
+  /** The index of the event's step in that path. */
+  stepIndexes: new Uint32Array(size),
 });

@@ -1,5 +1,6 @@
 /** The state of a server before its disk is replayed. */
 
+import { predates } from "../../kernel/model-version.ts";
 import type { Address, RecoveredDisk } from "../../kernel/role.ts";
 import { after, type LocalTime } from "../../kernel/time.ts";
 import { emptyWindow } from "../../parts/collections/replay-window.ts";
@@ -25,6 +26,7 @@ export function createServerState(
   // Patroni keeps its members in memory. It outlives a kill of the server, but not a shutdown.
   const wasShutDown = records.findLast((record) => record.kind === "control")?.isShutDown;
   const hasForgottenMembers = restarted && (!keptPageCache || wasShutDown);
+  const logged = records.flatMap((record) => (record.kind === "records" ? record.records : []));
   return {
     self,
     setup,
@@ -43,6 +45,9 @@ export function createServerState(
     preVoteRound: undefined,
     candidacy: undefined,
     yieldsTo: undefined,
+    recoveredRequests: new Set(
+      predates(setup.modelVersion, "0.8.0") ? [] : logged.flatMap(({ request }) => request ?? []),
+    ),
     replayWindow: emptyWindow(),
     waitsDue: undefined,
     isWatchingIdle: false,

@@ -97,3 +97,18 @@ test("a server grants the lock to a new primary only after storing the holder", 
   run(1);
   t.true(granted.has(state("e").self));
 });
+
+test("a restarted primary ignores a network duplicate of a request that it committed", (t) => {
+  const { run, deliver, restart, shows } = cluster("a b c");
+  const increment = (id: number) => {
+    const request = { kind: "update", key: "x", add: 1, bytes: 10, request: id };
+    deliver("proxy", "a", { kind: "ask", turn: id, client: "client", request } as never);
+    run(1);
+    return shows("a");
+  };
+  t.is(increment(1), 1);
+  restart("a");
+  run(3);
+  t.is(increment(1), 1);
+  t.is(increment(2), 2);
+});

@@ -271,7 +271,11 @@ function onClientRequest(
   effects: ServerEffects,
 ): void {
   // A repeated sequence number is a network duplicate.
-  if (!admitOnce(state.replayWindow, from, sequenceNumber)) return effects.mark("copy-ignored");
+  if (
+    !admitOnce(state.replayWindow, from, sequenceNumber) ||
+    state.recoveredRequests.has(request.request)
+  )
+    return effects.mark("copy-ignored");
   const isPlainRead =
     request.kind === "query" ||
     request.kind === "transact-get" ||

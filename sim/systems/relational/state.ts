@@ -213,6 +213,8 @@ export interface ServerState {
   jobRetriedAt?: LocalTime;
   /** The running VACUUM, if any, and the position up to which it freezes rows. */
   vacuum?: { readonly freezes: number };
+  /** The requests that committed before a restart, which empties `replayWindow`. */
+  readonly recoveredRequests: ReadonlySet<number>;
   /** Tracks the sequence numbers of received requests, so that duplicates are ignored. */
   readonly replayWindow: ReplayWindow;
   /** When the lock wait timer fires next. Undefined if no transaction is waiting. */

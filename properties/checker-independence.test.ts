@@ -17,6 +17,8 @@ const decisionFunctions: Readonly<Record<DeclarationId, string>> = {
   "sim/parts/items/capacity-units.ts readUnits": "history-analysis/rules/capacity-units.ts",
   "sim/parts/items/capacity-units.ts writeUnits": "history-analysis/rules/capacity-units.ts",
   "sim/parts/items/capacity-units.ts indexWriteUnits": "systems/dynamodb/rules/write-charge.ts",
+  "sim/parts/collections/sorted-index.ts getIndex": "history-analysis/rules/page-view.ts",
+  "sim/parts/items/page-range.ts resumeRange": "history-analysis/rules/page-view.ts",
   "sim/parts/items/key-range.ts contains": "systems/dynamodb/rules/key-range.ts",
   "sim/systems/cassandra/levels.ts computeRequiredResponses": "systems/cassandra/rules/quorums.ts",
   "sim/systems/cassandra/rows.ts mergeRows": "systems/cassandra/rules/later-write.ts",

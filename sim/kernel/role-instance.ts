@@ -20,7 +20,7 @@ export interface RoleInstanceSpec {
 
 /** A role placed on a machine, together with its state, timers and on-disk log. */
 export class RoleInstance implements FalseFlushListener {
-  readonly index: number;
+  index: number;
   readonly address: Address;
   readonly role: AnyRole;
   readonly setup: unknown;

@@ -17,9 +17,11 @@ export class RoleRegistry {
    */
   readonly instances: (RoleInstance | undefined)[] = [];
   readonly machines: ReadonlyMap<string, Machine>;
+  /** The number of roles that have been unhosted since the last call of `retain`. */
+  unhostedCount = 0;
   private readonly run: Run;
   /**
-   * Maps each address to its index. Entries are never removed, because the trace identifies an
+   * Maps each address to its index. Unhosting removes no entry, because a trace identifies an
    * address by its index for the whole run.
    */
   private readonly indices = new Map<Address, number>();
@@ -70,6 +72,19 @@ export class RoleRegistry {
     instance.present = false;
     instances.splice(instances.indexOf(instance), 1);
     this.run.generation++;
+    this.unhostedCount++;
+  }
+
+  /** Keeps only these instances and their addresses, and renumbers them. */
+  retain(isKept: (instance: RoleInstance) => boolean): void {
+    this.indices.clear();
+    this.run.recorder.roles.length = 0;
+    this.unhostedCount = 0;
+    for (const instance of this.instances.splice(0)) {
+      if (instance === undefined || !isKept(instance)) continue;
+      instance.index = this.indexOf(instance.address);
+      this.instances[instance.index] = instance;
+    }
   }
 
   /** Returns the index that identifies an address in the trace, allocating one if needed. */

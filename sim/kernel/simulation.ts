@@ -16,6 +16,7 @@ import { Observers } from "./observers.ts";
 import { eventKinds } from "./pending-events.ts";
 import { createStreams } from "./random/random.ts";
 import type { Address, AnyMessage } from "./role.ts";
+import { collectUnhostedRoles } from "./role-collector.ts";
 import { RoleRegistry } from "./role-registry.ts";
 import { Run } from "./run.ts";
 import type { SimulationOptions } from "./simulation-options.ts";
@@ -66,6 +67,11 @@ export interface Simulation {
   countFaultEffects(): readonly number[];
   /** Frees the state and disk of every role. Call it only when they are no longer needed. */
   forgetStates(): void;
+  /**
+   * Frees unhosted roles once enough have accumulated. Call it between the events of an endless run
+   * without a trace. It changes the fingerprint, and restarts the random streams of a reused address.
+   */
+  forgetUnhostedRoles(): void;
 }
 
 /** Creates a simulation. Throws a RangeError if the options contain unknown or duplicate names. */
@@ -166,6 +172,7 @@ function createFacade(
     },
     fingerprint: () => combineFingerprints([fingerprints.events(), fingerprints.storage()]),
     fingerprints,
+    forgetUnhostedRoles: () => collectUnhostedRoles(run, registry, network),
     forgetStates() {
       for (const instance of registry.instances) {
         instance?.stop(run);

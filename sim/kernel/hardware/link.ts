@@ -32,7 +32,7 @@ export class LinkDelays {
  * hosted again.
  */
 export class Link {
-  readonly index: number;
+  index: number;
   from: RoleInstance;
   to: RoleInstance;
   delay: Sampler;

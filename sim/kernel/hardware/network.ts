@@ -189,6 +189,14 @@ export class Network implements Wire {
     }
   }
 
+  /** Keeps only the links between these roles, and renumbers them. */
+  retain(isKept: (instance: RoleInstance) => boolean): void {
+    for (const link of this.links.splice(0)) {
+      if (isKept(link.from) && isKept(link.to)) link.index = this.links.push(link) - 1;
+      else link.from.links.delete(link.to.address);
+    }
+  }
+
   /** Counts the messages that are in transit or waiting for a retransmission or a processor. */
   inFlight(): number {
     const { pending } = this.run;

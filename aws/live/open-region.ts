@@ -164,6 +164,7 @@ export function openRegion(
 }
 
 function advance({ simulation, calls, tables }: RegionParts, end: SimTime): boolean {
+  simulation.forgetUnhostedRoles();
   tables.sendPendingCommand(simulation.now);
   while (!calls.hasReadyCallbacks && simulation.next <= end) {
     simulation.step();

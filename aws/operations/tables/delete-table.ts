@@ -2,7 +2,7 @@ import { getTableKey, saveTable } from "../account.ts";
 import { inUse, invalid } from "../api-error.ts";
 import type { Handler } from "../context.ts";
 import { describeTable } from "./describe.ts";
-import { requireTable } from "./status.ts";
+import { forgetDeletedTables, requireTable } from "./status.ts";
 import type { GlobalIndex, Table } from "./table.ts";
 
 export const deleteTable: Handler<"DeleteTable"> = ({ TableName: name }, { account, region }) => {
@@ -17,6 +17,7 @@ export const deleteTable: Handler<"DeleteTable"> = ({ TableName: name }, { accou
   }
   const pendingOperation = { status: "DELETING", until: now + account.delays.delete } as const;
   const deleting: Table = { ...table, globals: [], locals: [], pendingOperation };
+  forgetDeletedTables(account, now);
   saveTable(account, deleting);
   region.deleteTable(getTableKey(table));
   return { TableDescription: describeTable(deleting, { account, region }) };

@@ -13,7 +13,7 @@ export function findTableAt(account: Account, name: string, now: number): Table 
     table.pendingOperation === undefined &&
     table.globals.every(({ pendingOperation }) => pendingOperation === undefined);
   if (isIdle) return table;
-  if (isDone(table.pendingOperation, now) && table.pendingOperation?.status === "DELETING") {
+  if (isDeleted(table, now)) {
     account.tables.delete(getTableKey(table));
     return findTableAt(account, name, now);
   }
@@ -32,6 +32,14 @@ export function findTableAt(account: Account, name: string, now: number): Table 
   saveTable(account, settled);
   return settled;
 }
+
+/** Removes the tables whose deletion has completed, because no request may ever name them again. */
+export function forgetDeletedTables({ tables }: Account, now: number): void {
+  for (const [key, table] of tables) if (isDeleted(table, now)) tables.delete(key);
+}
+
+const isDeleted = ({ pendingOperation }: Table, now: number): boolean =>
+  pendingOperation?.status === "DELETING" && isDone(pendingOperation, now);
 
 /**
  * Whether the operation has completed. An index creation that waits for a backfill is completed by

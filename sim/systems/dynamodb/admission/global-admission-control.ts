@@ -194,8 +194,8 @@ function onTableSteps(
 ): void {
   const update = applyTableSteps(state.specs, state.setup.tables, message, from, effects);
   if (update === undefined) return;
-  const { have: stepCount, specs, fresh: newSteps } = update;
-  state.specs = { have: stepCount, specs };
+  const { tables, fresh: newSteps } = update;
+  state.specs = tables;
   for (const { table, spec, routes } of newSteps) {
     // A table that was created before the restart does not get its initial burst capacity again.
     if (routes.length > 0 && !state.isLoading) {
@@ -203,8 +203,9 @@ function onTableSteps(
       state.created.add(table);
     }
     const account = state.tables.get(table);
-    if (spec === undefined) state.tables.delete(table);
-    else if (account !== undefined) state.tables.set(table, { ...account, spec });
+    if (spec === undefined) {
+      for (const byTable of [state.tables, state.rates, state.created]) byTable?.delete(table);
+    } else if (account !== undefined) state.tables.set(table, { ...account, spec });
   }
 }
 

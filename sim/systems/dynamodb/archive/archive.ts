@@ -9,8 +9,10 @@ import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import { describe } from "../describe.ts";
 import type { ArchiveSegment, ArchiveStatusRequest, Segment } from "../messages/healing.ts";
 import type { LogRecord } from "../messages/records.ts";
+import type { TableSteps } from "../messages/tables.ts";
 import type { DynamoMessage } from "../messages.ts";
 import { checksumLogRecords } from "../replication-group/healing/checksum.ts";
+import { applyTableSteps, type TrackedTables } from "../table-lifecycle/table-tracker.ts";
 
 export interface ArchivedSegment {
   readonly segment: Segment;
@@ -31,6 +33,8 @@ export interface ArchiveState {
   readonly segments: Map<string, ArchivedSegment[]>;
   /** The number of uploads that are being written to disk. */
   unflushed?: number;
+  /** Absent until a table is created, updated or deleted. */
+  tables?: TrackedTables;
 }
 
 /** An uploaded segment, or a checkpoint of all segments that omits the discarded records. */
@@ -66,11 +70,34 @@ export const archive: Role<ArchiveState, DynamoMessage, ArchiveRecord, object> =
     const { from, message } = event;
     if (message.kind === "ask-archived") return sendSegmentList(state, from, message, effects);
     if (message.kind === "archive-segment") return onUpload(state, from, message, effects);
+    if (message.kind === "table-steps") return onTableSteps(state, from, message, effects);
     throw new RangeError(
       `the archive received an unexpected "${message.kind}" message from ${from}`,
     );
   },
 };
+
+/** Discards the segments of deleted tables. The control plane also sends this message periodically. */
+function onTableSteps(
+  state: ArchiveState,
+  from: Address,
+  message: TableSteps,
+  effects: ArchiveEffects,
+): void {
+  const update = applyTableSteps(state.tables, new Map(), message, from, effects);
+  if (update !== undefined) state.tables = update.tables;
+  const { tables, segments, unflushed } = state;
+  if (!tables?.deleted.size || unflushed) return;
+  const { size } = segments;
+  for (const [partition, [first]] of segments)
+    if (tables.deleted.has(first!.segment.table)) segments.delete(partition);
+  if (segments.size < size) writeCheckpoint(state, effects);
+}
+
+function writeCheckpoint(state: ArchiveState, effects: ArchiveEffects): void {
+  const segments = [...state.segments].map(([name, stored]) => [name, [...stored]] as const);
+  effects.checkpoint({ kind: "archive-checkpoint", segments });
+}
 
 function sendSegmentList(
   state: ArchiveState,
@@ -113,10 +140,7 @@ function onSegmentPersisted(
   if (isNewSegment(state, upload.segment)) {
     effects.mark("segment-archived");
     // A checkpoint would also replace the uploads that are still being written.
-    if (addSegment(state, upload) && state.unflushed === 0) {
-      const segments = [...state.segments].map(([name, stored]) => [name, [...stored]] as const);
-      effects.checkpoint({ kind: "archive-checkpoint", segments });
-    }
+    if (addSegment(state, upload) && state.unflushed === 0) writeCheckpoint(state, effects);
   }
   sendSegmentList(state, uploader, upload.segment, effects);
 }

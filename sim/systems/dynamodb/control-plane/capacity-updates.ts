@@ -128,7 +128,12 @@ export function onCapacityRequest(
   const changes = [...capacity.rates].map(
     ([table, rates]) => ({ kind: "rates-changed", table, rates }) as const,
   );
-  effects.send(from, { kind: "current-capacity", life, changes, steps: tables?.steps ?? [] });
+  effects.send(from, {
+    kind: "current-capacity",
+    life,
+    changes,
+    steps: tables?.steps.slice() ?? [],
+  });
 }
 
 /** Evaluates all past and planned changes in time order. */

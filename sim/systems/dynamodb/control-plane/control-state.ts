@@ -141,7 +141,11 @@ export interface PendingMove extends Move {
 /** The table changes that the control plane has committed so far. */
 export interface DecidedTables {
   /** The number of the last `SetTable` request. */
-  readonly number: number;
+  number: number;
   /** All changes in order. Each step creates, updates or deletes one table. */
-  readonly steps: readonly TableStep[];
+  readonly steps: TableStep[];
+  /** The current definition of each table. */
+  readonly specs: Map<string, TableSpec>;
+  /** The number of partitions that the steps have placed. */
+  placedCount: number;
 }

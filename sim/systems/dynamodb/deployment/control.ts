@@ -15,6 +15,7 @@ import {
   getZonalAddress,
   indexTablesByName,
   isAutoScaled,
+  streamServers,
 } from "./deployment-options.ts";
 import { allRouters } from "./transactions.ts";
 
@@ -43,7 +44,13 @@ export function controlPlacements(
   const autoScaledTables = tables.filter(isAutoScaled);
   const scaling = getRegionalAddress("auto-scaling", region);
   // The roles, other than storage nodes, to notify when tables are created, updated or deleted.
-  const tableTrackers = [...admission, ...layout.metadata, ...allRouters(zones, options)];
+  const tableTrackers = [
+    ...admission,
+    ...layout.metadata,
+    ...allRouters(zones, options),
+    ...streamServers(zones, options),
+    archiveAddress(options),
+  ];
   const optionalFields = {
     ...(autoScaledTables.length === 0 ? {} : { scaling }),
     ...(options.changingTables ? { told: tableTrackers } : {}),

@@ -6,7 +6,13 @@ import type { Route } from "../messages/routing.ts";
 import type { TableSteps } from "../messages/tables.ts";
 import type { DynamoMessage } from "../messages.ts";
 import { applyTableSteps, type TrackedTables } from "../table-lifecycle/table-tracker.ts";
-import { listTableEntries, type PartitionMap, withEntries, withTable } from "./partition-map.ts";
+import {
+  listTableEntries,
+  type PartitionMap,
+  withEntries,
+  withoutTable,
+  withTable,
+} from "./partition-map.ts";
 
 export interface MetadataSetup {
   readonly config: Config;
@@ -54,10 +60,10 @@ export function onTableSteps(
 ): void {
   const update = applyTableSteps(state.tables, new Map(), message, from, effects);
   if (update === undefined) return;
-  const { have: stepCount, specs, fresh: newSteps } = update;
-  state.tables = { have: stepCount, specs };
+  const { tables, fresh: newSteps } = update;
+  state.tables = tables;
   for (const { table, spec, routes } of newSteps) {
-    if (spec === undefined) state.routes = withTable(state.routes, table, []);
+    if (spec === undefined) state.routes = withoutTable(state.routes, table);
     for (const route of routes) mergeRoute(state, route);
   }
 }
@@ -65,6 +71,7 @@ export function onTableSteps(
 /** Merges in the route wherever it is newer than the map. Returns true if the map changed. */
 export function mergeRoute(state: MetadataState, route: Route): boolean {
   const { table } = route;
+  if (state.tables?.deleted.has(table)) return false;
   const before = state.routes;
   const ignoresVersions = state.setup.config.bugs.includes("metadata-takes-older-version");
   state.routes = ignoresVersions

@@ -43,6 +43,11 @@ export function withTable(
   return withChunks(map, table, splitIntoChunks(ordered));
 }
 
+export function withoutTable(map: PartitionMap, table: string): PartitionMap {
+  const tables = new Map(map.tables);
+  return tables.delete(table) ? { tables } : map;
+}
+
 /**
  * Merges entries into a table wherever they are newer. Returns the same map object if none is
  * newer. A split is a single change with two entries.

@@ -24,7 +24,7 @@ import { isDuplicateWrite } from "./duplicate-writes.ts";
 import { resolveIndexOrReject } from "./index-requests.ts";
 import { getLeaderHint, nextMember, noteLastHeard, setLeaderHint } from "./leader-hints.ts";
 import { onPartitionPage } from "./pagination.ts";
-import { emptyPartitionMap, withTable } from "./partition-map.ts";
+import { emptyPartitionMap, withoutTable } from "./partition-map.ts";
 import { forward, holdForRetry, isCurrentRedirect } from "./replica-forwarder.ts";
 import { admitRequest, onTokenTimeout, resumeDecidedRequests } from "./request-admission.ts";
 import { completeRequest } from "./request-completion.ts";
@@ -275,9 +275,9 @@ export function onTableSteps(
   const initialSpecs = state.setup.tables ?? new Map();
   const update = applyTableSteps(state.tables, initialSpecs, message, from, effects);
   if (update === undefined) return;
-  const { have: stepCount, specs, fresh: newSteps } = update;
-  state.tables = { have: stepCount, specs };
-  state.admission.modes = specs;
+  const { tables, fresh: newSteps } = update;
+  state.tables = tables;
+  state.admission.modes = tables.specs;
   for (const { table, spec, routes } of newSteps) {
     if (spec === undefined) forgetTable(state, table);
     else cacheRoutes(state, routes);
@@ -285,7 +285,7 @@ export function onTableSteps(
 }
 
 function forgetTable(state: RouterState, table: string): void {
-  state.routes = withTable(state.routes, table, []);
+  state.routes = withoutTable(state.routes, table);
   state.admission.tables.delete(table);
   for (const [partition, partitionTable] of state.cached) {
     if (partitionTable !== table) continue;

@@ -52,6 +52,7 @@ export function createSingleRouteMap(
 export function cacheRoutes(state: RouterState, routes: readonly Route[]): void {
   for (const route of routes) {
     const { id, table } = route;
+    if (state.tables?.deleted.has(table)) continue;
     if (buggy(state, "router-keeps-stale-route") && state.cached.has(id)) continue;
     const routes = withEntries(state.routes, table, [route]);
     if (routes === state.routes) continue;

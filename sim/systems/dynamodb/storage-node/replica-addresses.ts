@@ -43,6 +43,10 @@ export function getLocalPlacement({ self, setup }: Node, partition: string): Loc
   return placement;
 }
 
+export function forgetLocalPlacement({ setup }: Node, partition: string): void {
+  placementsBySetup.get(setup)?.delete(partition);
+}
+
 function createPlacement(self: Address, { routes }: NodeSetup, partition: string): LocalPlacement {
   const replica = replicaOn(partition, self);
   const { members = [], leader } = routes.get(partition) ?? {};

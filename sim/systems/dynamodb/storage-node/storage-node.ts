@@ -154,7 +154,7 @@ function onMessage(
     case "host-replica":
       return onHostReplica(state, message, effects);
     case "table-steps":
-      return onTableSteps(state, from, message, effects);
+      return onTableSteps(state, from, message, at, effects);
     case "drain":
       return onDrainNode(state, effects);
     default:

@@ -5,32 +5,42 @@
  */
 
 import type { Address } from "../../../kernel/role.ts";
+import type { LocalTime } from "../../../kernel/time.ts";
 import type { Route } from "../messages/routing.ts";
 import type { TableSteps } from "../messages/tables.ts";
 import { applyTableSteps } from "../table-lifecycle/table-tracker.ts";
 import { replicaOn } from "../tables.ts";
 import { hostReplica, listHostedPartitions, onDiscardReplica } from "./hosted-replicas.ts";
 import { getPartitionRoute, hasRestarted, type NodeEffects, type NodeState } from "./node-state.ts";
+import { forgetLocalPlacement } from "./replica-addresses.ts";
+import { updateSharedGroups } from "./shared-groups.ts";
 
 export function onTableSteps(
   state: NodeState,
   from: Address,
   message: TableSteps,
+  at: LocalTime,
   effects: NodeEffects,
 ): void {
   const update = applyTableSteps(state.tables, state.setup.tables, message, from, effects);
   if (update === undefined) return;
-  const { have: stepCount, specs, fresh: newSteps } = update;
-  state.tables = { have: stepCount, specs };
-  state.admission.tables = specs;
+  const { tables, fresh: newSteps } = update;
+  state.tables = tables;
+  state.admission.tables = tables.specs;
   state.mayNeedThroughputSplit = true;
-  for (const [index, { table, spec, routes }] of newSteps.entries()) {
-    if (spec === undefined) discardTable(state, table, effects);
-    else if (routes.length === 0) {
-      changeTable(state, table, stepCount - newSteps.length + index + 1, effects);
-    }
-    for (const route of routes) hostNewPartition(state, route, effects);
+  for (const [index, { table, routes }] of newSteps.entries()) {
+    if (tables.deleted.has(table)) {
+      state.tableChanges?.delete(table);
+      state.admission.rates.delete(table);
+      // After a restart, only these routes tell which of the partitions on disk were the table's.
+      for (const route of routes)
+        if (state.hostingChanges.has(route.id)) state.routes.set(route.id, route);
+    } else if (routes.length === 0) {
+      changeTable(state, table, tables.have - newSteps.length + index + 1, effects);
+    } else for (const route of routes) hostNewPartition(state, route, effects);
   }
+  if (newSteps.some(({ spec }) => spec === undefined))
+    discardTables(state, tables.deleted, at, effects);
 }
 
 /** Records that step `number` changed the table, and notifies the table's local replicas. */
@@ -59,11 +69,32 @@ export function sendTableSpecToReplica(
   effects.send(replicaOn(partition, state.self), { kind: "table-is", number, spec });
 }
 
-function discardTable(state: NodeState, table: string, effects: NodeEffects): void {
+/** A replica runs until its removal is on disk, so only the next deletion forgets its partition. */
+function discardTables(
+  state: NodeState,
+  deleted: ReadonlySet<string>,
+  at: LocalTime,
+  effects: NodeEffects,
+): void {
   for (const partition of listHostedPartitions(state)) {
-    if (getPartitionRoute(state, partition)?.table === table)
-      onDiscardReplica(state, partition, effects);
+    const route = getPartitionRoute(state, partition);
+    if (route && deleted.has(route.table)) onDiscardReplica(state, partition, effects);
   }
+  for (const { id, table } of state.routes.values()) {
+    // Without its entries, a partition of the initial layout would count as hosted again.
+    if (deleted.has(table) && !state.pendingRemovals.has(id) && !state.setup.routes.has(id))
+      forgetPartition(state, id, at, effects);
+  }
+}
+
+function forgetPartition(state: NodeState, id: string, at: LocalTime, effects: NodeEffects): void {
+  const { routes, hostingChanges, delegatedLeases, leaderNodes, admission } = state;
+  for (const map of [routes, hostingChanges, delegatedLeases, leaderNodes]) map.delete(id);
+  for (const map of [admission.partitions, admission.monitors, admission.splits]) map.delete(id);
+  for (const peer of state.peers.values()) peer.grantWithdrawnAt?.delete(id);
+  updateSharedGroups(state, id, at, effects);
+  state.groupPeers.delete(id);
+  forgetLocalPlacement(state, id);
 }
 
 /**

@@ -88,6 +88,7 @@ export interface ShardCopy {
 
 /** How much of a partition's log one server has. */
 export interface ShardPosition {
+  readonly table: string;
   readonly partition: string;
   readonly durableUpTo: Lsn;
   readonly visibleUpTo: Lsn;

@@ -113,7 +113,13 @@ export function isShardDueForRollover(
   return firstArrival !== undefined && between(firstArrival, at) >= lifetime;
 }
 
-export const getShardPosition = ({ partition, kept, shown }: PartitionShards): ShardPosition => ({
+export const getShardPosition = ({
+  table,
+  partition,
+  kept,
+  shown,
+}: PartitionShards): ShardPosition => ({
+  table,
   partition,
   durableUpTo: kept,
   visibleUpTo: shown,

@@ -1,9 +1,11 @@
 /** The configuration and state of a stream server. */
 
 import type { Address, Effects } from "../../../kernel/role.ts";
+import type { LocalTime } from "../../../kernel/time.ts";
 import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import type { Config } from "../config.ts";
 import type { DynamoMessage } from "../messages.ts";
+import type { TrackedTables } from "../table-lifecycle/table-tracker.ts";
 import type { StreamAppend } from "./messages.ts";
 import type { RecordCodec } from "./packed-records.ts";
 import type { Readers } from "./readers.ts";
@@ -29,11 +31,18 @@ export interface StreamServerState {
   leaders: Map<string, Address>;
   /** Absent until the server restarts or misses a batch. */
   copying?: CopyState;
+  /** Absent until a table is created, updated or deleted. */
+  tables?: TrackedTables;
+  /** The deleted tables whose shards can still be read. */
+  deletedAt?: Map<string, LocalTime>;
 }
 
 export interface CopyState {
   /** For each partition that is behind: the end of the gap, and the leader's batch that follows it. */
-  readonly gaps: Map<string, { readonly end: Lsn; readonly nextBatch: StreamAppend | undefined }>;
+  readonly gaps: Map<
+    string,
+    { readonly table: string; readonly end: Lsn; readonly nextBatch: StreamAppend | undefined }
+  >;
   /** The peers that have not reported their positions since the restart. */
   unlistedPeers: Set<Address>;
   isTimerSet: boolean;

@@ -33,16 +33,16 @@ export function onPeerPositions(
   effects: StreamServerEffects,
 ): void {
   state.copying?.unlistedPeers.delete(from);
-  for (const { partition, durableUpTo } of positions) {
+  for (const { table, partition, durableUpTo } of positions) {
     if (durableUpTo > getReceivedPosition(state, partition))
-      fillGap(state, partition, durableUpTo, undefined, effects);
+      fillGap(state, { table, partition }, durableUpTo, undefined, effects);
   }
 }
 
 /** Copies a partition up to `end`. `nextBatch` is the leader's batch that follows the gap. */
 export function fillGap(
   state: StreamServerState,
-  partition: string,
+  { table, partition }: Pick<StreamAppend, "table" | "partition">,
   end: Lsn,
   nextBatch: StreamAppend | undefined,
   effects: StreamServerEffects,
@@ -50,7 +50,7 @@ export function fillGap(
   const { gaps } = getCopyState(state);
   const known = gaps.get(partition);
   if (known === undefined || end > known.end || (end === known.end && nextBatch !== undefined))
-    gaps.set(partition, { end, nextBatch });
+    gaps.set(partition, { table, end, nextBatch });
   if (known !== undefined) return;
   effects.mark("stream-server-behind");
   for (const peer of state.setup.peers ?? []) requestCopy(state, peer, partition, effects);

@@ -15,6 +15,7 @@ import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import { describe } from "../describe.ts";
 import type { DynamoMessage } from "../messages.ts";
 import { setLongTailTimer } from "../random-delays.ts";
+import { onTableSteps } from "./deleted-tables.ts";
 import type { ShardCopy, StreamAppend } from "./messages.ts";
 import { clonePartitionShards, packOldRecords } from "./packed-records.ts";
 import {
@@ -111,6 +112,8 @@ function onMessage(
   switch (message.kind) {
     case "stream-append":
       return onAppend(state, from, message, at, effects);
+    case "table-steps":
+      return onTableSteps(state, from, message, at, effects);
     case "copy-shard":
       return onCopyRequest(state, from, message, effects);
     case "shard-copy":
@@ -164,7 +167,7 @@ function onAppend(
   const known = state.shardsByPartition.get(partition);
   if (known && state.setup.config.bugs.includes("shard-takeover-skips-missed-records"))
     return storeBatch(state, { ...append, after: known.upTo }, at, effects);
-  fillGap(state, partition, after, append, effects);
+  fillGap(state, append, after, append, effects);
 }
 
 function onCopy(

@@ -13,12 +13,7 @@ import type { Duration, LocalTime } from "../../../kernel/time.ts";
 import { tableRate } from "../admission/allocation.ts";
 import type { TableRates } from "../admission/messages.ts";
 import type { Config } from "../config.ts";
-import type {
-  ControlEffects,
-  ControlState,
-  DecidedTables,
-  FleetSetup,
-} from "../control-plane/control-state.ts";
+import type { ControlEffects, ControlState, FleetSetup } from "../control-plane/control-state.ts";
 import { layOut } from "../layout.ts";
 import type {
   SetTable,
@@ -37,8 +32,6 @@ import {
   withIndexTables,
 } from "../tables.ts";
 
-const noChanges: DecidedTables = { number: 0, steps: [] };
-
 export function restoreTableChanges(
   state: ControlState,
   fleet: FleetSetup,
@@ -52,16 +45,22 @@ function applyTableRecord(
   fleet: FleetSetup,
   { number: changeNumber, steps }: TableRecord,
 ): boolean {
-  const { tables = noChanges } = state;
+  state.tables ??= { number: 0, steps: [], specs: new Map(fleet.tables), placedCount: 0 };
+  const { tables } = state;
   if (changeNumber <= tables.number) return false;
-  for (const { table, spec } of steps) {
+  for (const { table, spec, routes } of steps) {
     const previousSpec = getCurrentSpec(state, fleet, table);
     const rates =
       previousSpec && spec && computeChangedRates(previousSpec, spec, changeNumber, fleet.config);
     if (rates !== undefined) state.capacity.rates.set(table, rates);
-    if (spec === undefined) state.capacity.rates.delete(table);
+    if (spec === undefined) {
+      state.capacity.rates.delete(table);
+      tables.specs.delete(table);
+    } else tables.specs.set(table, spec);
+    tables.placedCount += routes.length;
   }
-  state.tables = { number: changeNumber, steps: [...tables.steps, ...steps] };
+  tables.number = changeNumber;
+  tables.steps.push(...steps);
   return true;
 }
 
@@ -161,8 +160,7 @@ function getCurrentSpec(
   fleet: FleetSetup,
   table: string,
 ): TableSpec | undefined {
-  const last = tables?.steps.findLast((step) => step.table === table);
-  return last === undefined ? fleet.tables.get(table) : last.spec;
+  return (tables?.specs ?? fleet.tables).get(table);
 }
 
 /** Places new partitions as in the initial layout, continuing after the last one placed. */
@@ -172,12 +170,11 @@ function placePartitions(
   spec: TableSpec,
   earlierSteps: readonly TableStep[],
 ): TableStep["routes"] {
-  const countRoutes = (steps: readonly TableStep[]): number =>
-    steps.reduce((sum, step) => sum + step.routes.length, 0);
+  const earlierCount = earlierSteps.reduce((sum, step) => sum + step.routes.length, 0);
   const machines = new Map<string, number>();
   for (const { zone } of nodes) machines.set(zone, (machines.get(zone) ?? 0) + 1);
   const zones = [...machines].map(([name, machineCount]) => ({ name, machines: machineCount }));
-  const placedCount = routes.size + countRoutes(tables?.steps ?? []) + countRoutes(earlierSteps);
+  const placedCount = routes.size + (tables?.placedCount ?? 0) + earlierCount;
   return layOut(zones, [spec], placedCount).routes;
 }
 

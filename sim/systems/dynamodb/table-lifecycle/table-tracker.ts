@@ -12,6 +12,8 @@ export interface TrackedTables {
   /** The number of steps received. */
   readonly have: number;
   readonly specs: Specs;
+  /** The names of deleted tables, so that a late message cannot bring one back. */
+  readonly deleted: Set<string>;
 }
 
 /**
@@ -25,7 +27,7 @@ export function applyTableSteps(
   { after, steps }: TableSteps,
   from: Address,
   effects: Pick<Effects<DynamoMessage, never>, "send">,
-): (TrackedTables & { readonly fresh: readonly TableStep[] }) | undefined {
+): { readonly tables: TrackedTables; readonly fresh: readonly TableStep[] } | undefined {
   const stepCount = known?.have ?? 0;
   if (after > stepCount) {
     effects.send(from, { kind: "ask-table-steps", have: stepCount });
@@ -34,11 +36,14 @@ export function applyTableSteps(
   const newSteps = steps.slice(stepCount - after);
   if (newSteps.length === 0) return undefined;
   const specs = new Map(known?.specs ?? initialSpecs);
+  const deleted = known?.deleted ?? new Set();
   for (const { table, spec } of newSteps) {
-    if (spec === undefined) specs.delete(table);
-    else specs.set(table, spec);
+    if (spec === undefined) {
+      specs.delete(table);
+      deleted.add(table);
+    } else specs.set(table, spec);
   }
-  return { have: stepCount + newSteps.length, specs, fresh: newSteps };
+  return { tables: { have: stepCount + newSteps.length, specs, deleted }, fresh: newSteps };
 }
 
 /**

@@ -158,14 +158,16 @@ export function previewCases(
   const known = byChanges.get(text);
   if (known !== undefined && known.workload === workload) return known.cases;
   const options = { changes, seed: scenario.seeds.first, ...(workload && { workload }) };
-  const cases = prepare(scenario, { ...options, roles: "initial" }).map(({ name, assembled }) => ({
-    name,
-    settings: listAllSettings(assembled.system, assembled.clientSettings),
-    loadEnds: assembled.phases.loadEnds,
-    size: estimateRunSize(assembled),
-    faultWarnings: assembled.faultWarnings ?? [],
-    readWarnings: assembled.readWarnings ?? [],
-  }));
+  const cases = prepare(scenario, { ...options, roles: "initial", onlyValidates: true }).map(
+    ({ name, assembled }) => ({
+      name,
+      settings: listAllSettings(assembled.system, assembled.clientSettings),
+      loadEnds: assembled.phases.loadEnds,
+      size: estimateRunSize(assembled),
+      faultWarnings: assembled.faultWarnings ?? [],
+      readWarnings: assembled.readWarnings ?? [],
+    }),
+  );
   previews.set(scenario, byChanges.set(text, { workload, cases }));
   return cases;
 }

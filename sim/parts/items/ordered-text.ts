@@ -59,7 +59,6 @@ export const decodeOrderedText = (ordered: string): string =>
  */
 export function encodeOrderedNumber(value: number): string {
   assert(Number.isFinite(value), `expected a finite number as a key, got ${value}`);
-  const view = new DataView(new ArrayBuffer(8));
   view.setFloat64(0, value === 0 ? 0 : value);
   const high = view.getInt32(0);
   const low = view.getInt32(4);
@@ -71,11 +70,11 @@ export function encodeOrderedNumber(value: number): string {
 export function decodeOrderedNumber(ordered: string): number {
   const high = Number.parseInt(ordered.slice(0, 8), 16) | 0;
   const low = Number.parseInt(ordered.slice(8), 16) | 0;
-  const view = new DataView(new ArrayBuffer(8));
   view.setInt32(0, high < 0 ? high ^ signBit : ~high);
   view.setInt32(4, high < 0 ? low : ~low);
   return view.getFloat64(0);
 }
 
+const view = new DataView(new ArrayBuffer(8));
 const signBit = 0x8000_0000;
 const formatHexWord = (bits: number): string => (bits >>> 0).toString(16).padStart(8, "0");

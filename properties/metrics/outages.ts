@@ -11,7 +11,7 @@ import {
 import { type Attempt, slowWait } from "../../sim/client/outage-attempts.ts";
 import { mayWrite } from "../../sim/client/request-classes.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
-import { overlaps, type Period, spanPeriods } from "../history-analysis/periods.ts";
+import { measureUnion, overlaps, type Period, spanPeriods } from "../history-analysis/periods.ts";
 import type { LeadershipRecorder } from "../recorders/leadership-recorder.ts";
 import type { CaseFacts } from "../results/case-facts.ts";
 import type { IncidentScope, OutageFacts } from "../results/incident.ts";
@@ -171,10 +171,10 @@ export function joinRelapses(outages: readonly OutageFacts[]): readonly OutageFa
   );
 }
 
-/** Returns the first outage with the count and the total of all. */
+/** Returns the first outage with the count and the total of all. Those of two places can overlap. */
 function summarizeSeries(outages: readonly OutageFacts[]): OutageFacts {
   if (outages.length === 1) return outages[0]!;
-  const total = outages.reduce((sum, each) => sum + getLength(each), 0);
+  const total = measureUnion(outages);
   const isLowerBound = outages.some((it) => it.isUnfinished || it.isLowerBound || it.intermittent);
   const series = { count: outages.length, total, ...(isLowerBound && { isLowerBound }) };
   return { ...outages[0]!, series };

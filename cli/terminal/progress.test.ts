@@ -1,5 +1,6 @@
 import { execFileSync } from "node:child_process";
 import test from "ava";
+import { trackCalls, trackItems } from "../../sim/kernel/activity.ts";
 import { createTestCli } from "../commands.test-helper.ts";
 import { memoryIo } from "../memory-io.test-helper.ts";
 import { withProgress } from "./progress.ts";
@@ -57,13 +58,36 @@ function startHour() {
 
 test("the remaining time follows the recent speed", (t) => {
   const { text, reach } = startHour();
-  reach(0, 1_000);
+  reach(0.001, 1_000);
   t.is(text.format(1_000, 79), "0:01 dynamodb: workload, 0.0 s of 3600.0 s, 10 events");
   reach(0.5, 2_000);
   t.is(text.format(2_000, 79), "0:02 dynamodb: workload, 0.5 s of 3600.0 s, 20 events, 2.0 h left");
   for (let step = 1; step <= 600; step += 1) reach(step, 2_000 + 100 * step);
   t.is(text.format(62_000, 40), "1:02 dynamodb: workload, 5 min left");
   t.is(text.format(62_000, 8), "1:02 wor");
+});
+
+test("the remaining time ignores the boot, and ends at the event limit", (t) => {
+  const { text, reach } = startHour();
+  reach(0, 0);
+  reach(1, 9_000);
+  t.notRegex(text.format(9_000, 79), /left/);
+  text.add(
+    { thread: 1, position: { virtualTime: 2e6, events: 100, maxEvents: 130, at: 10_000 } },
+    10_000,
+  );
+  t.regex(text.format(10_000, 79), / 3 s left/);
+});
+
+test("a loop shows its remaining time until it ends, and is unchanged without a listener", (t) => {
+  const items = [1, 2, 3, 4];
+  t.is(trackItems("reading", items), items);
+  t.is(trackCalls("mapping", items, Math.abs), Math.abs);
+  const { stop, read } = start(500);
+  for (const item of trackItems("reading", items)) if (item === 2) break;
+  t.deepEqual(items.map(trackCalls("mapping", items, Math.abs)), items);
+  stop();
+  t.regex(read(), /reading, 25%, 3 s left.{6}working.+mapping, 75%, 1 s left.{6}working/);
 });
 
 test("the line follows the thread that has been busy longest, even if it reports nothing", (t) => {

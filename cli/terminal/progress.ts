@@ -79,13 +79,22 @@ export function reportWorkerProgress(): Io["showProgress"] {
 
 function startReporting(thread: number, readClock: () => number, send: Send) {
   let sentAt = 0;
+  let shownStep: string | undefined;
+  const isDue = () => {
+    const now = readClock();
+    if (now - sentAt < redrawMs) return false;
+    sentAt = now;
+    return true;
+  };
   const stop = watchActivity({
     onActivity: (activity) => send({ thread, activity }),
-    onPosition(virtualTime, events) {
-      const at = readClock();
-      if (at - sentAt < redrawMs) return;
-      sentAt = at;
-      send({ thread, position: { virtualTime, events, at } });
+    onPosition(virtualTime, events, maxEvents) {
+      if (isDue()) send({ thread, position: { virtualTime, events, maxEvents, at: sentAt } });
+    },
+    onStep(name, done, total) {
+      if (done < total ? !isDue() : name !== shownStep) return;
+      shownStep = done < total ? name : undefined;
+      send({ thread, step: { name, done, total, at: sentAt } });
     },
   });
   return { stop, showProgress: (title?: string) => send({ thread, title }) };

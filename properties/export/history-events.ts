@@ -2,6 +2,7 @@
 
 import { getEnd, getStart } from "../../sim/client/event-order.ts";
 import type { Operation } from "../../sim/client/history.ts";
+import { trackItems } from "../../sim/kernel/activity.ts";
 import { EarliestFirst } from "../../sim/parts/collections/earliest-first.ts";
 
 export interface HistoryEvent {
@@ -36,7 +37,7 @@ export function* historyEvents(
     if (event.type !== "info") free.put(event.process, event.process);
     return event;
   };
-  for (const operation of operations) {
+  for (const operation of trackItems("writing a history file", operations)) {
     const { invoked, completed = Math.max(end, invoked) } = operation;
     const start = getStart(operation);
     while ((inFlight.time ?? start) < start) yield complete();

@@ -6,6 +6,7 @@
 
 import { getStart, precedes } from "../../sim/client/event-order.ts";
 import type { History, Operation } from "../../sim/client/history.ts";
+import { trackItems } from "../../sim/kernel/activity.ts";
 import type { LossKind, ReplacedWrite } from "../results/incident.ts";
 import { splitHistoryByItem } from "./by-item.ts";
 import { findLostAdditions } from "./counter-bounds.ts";
@@ -125,7 +126,7 @@ export const findLostWrites = (history: History): Operation[] =>
 function* assessItems(history: History) {
   const findReplaced = indexReplacedConditionalWrites(history);
   for (const part of splitHistoryByItem(history))
-    for (const item of listWrittenItems(part)) {
+    for (const item of trackItems("checking durability", listWrittenItems(part))) {
       const { lost, isSum, checkedUntil } = checkItem(item, history);
       const overwritten = findOverwrittenAdditions(item);
       if (overwritten) fill(lost, overwritten);

@@ -28,7 +28,7 @@ export interface WrittenItem {
 }
 
 /** Lists the items that were written. The replicas of a global table count as one item. */
-export function listWrittenItems(history: History): Iterable<WrittenItem> {
+export function listWrittenItems(history: History): readonly WrittenItem[] {
   const { finalState } = history;
   const items = new Map<string, WrittenItem>();
   for (const write of listItemWrites(history)) {
@@ -56,7 +56,7 @@ export function listWrittenItems(history: History): Iterable<WrittenItem> {
   }
   if (finalState !== undefined)
     for (const item of items.values()) inspectReplicas(item, finalState);
-  return items.values();
+  return [...items.values()];
 }
 
 /** Adds the value that the replicas hold in each Region in which the item was written. */

@@ -21,7 +21,7 @@ import type { CaseSample } from "../../properties/results/study-result.ts";
 import { sampleCase } from "../../properties/study/sample.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import { hasName, toStandardSettings } from "../../sim/parts/settings/setting.ts";
-import { lengthText } from "../../sim/parts/text/number-text.ts";
+import { countOf, lengthText } from "../../sim/parts/text/number-text.ts";
 import type { Progress } from "../engine/run.ts";
 import { describeFaultBands } from "../engine/runner/evaluate/fault-bands.ts";
 import { describeUnusedFault, skipFaultGuards } from "../engine/runner/evaluate/fault-effects.ts";
@@ -64,6 +64,7 @@ export function runWithControl(
   const assumed = getSettingValues(column.system)[setting]!;
   if (assumed === getSettingValues(system)[setting]) return summary;
   const rerun = run({ ...column, system });
+  if (rerun.notComparable) return summary;
   const decides = violated.filter((name) => !listViolated(rerun).includes(name));
   const control: ControlRun = { setting, assumed, value, decides, figures: rerun.figures };
   return { ...summary, control };
@@ -87,9 +88,16 @@ export function runColumn(
 ): ComparedSystem {
   const skip = (reason: string) => withExpectations(createEmptySummary(name, reason), expect);
   if (column.obstacle !== undefined) return skip(column.obstacle);
+  const { maxEvents, script } = setup;
+  const stop = (subject: string): ComparedSystem => {
+    const reason = `${subject} stopped at the limit of ${countOf(maxEvents!, "event")}`;
+    return { ...createEmptySummary(name, reason), undecided: [`the guarantees: ${reason}`] };
+  };
+  if (maxEvents && script && script.length < setup.assembled.phases.loadEnds)
+    return withExpectations(stop("the recording of the requests"), expect);
   const { faults, lacks, randomCount } = listColumnFaults(setup, column, seed);
   const random = hasRandomFaults(setup.scenario) && { guidedFaults: randomCount };
-  const options = { seed, changes: column.clientChanges };
+  const options = { seed, changes: column.clientChanges, probeLimit: maxEvents };
   const assemble = (planned: readonly FaultSpec[]) =>
     prepare({ ...buildColumnScenario(setup, column, planned, expect), ...random }, options)[0]!;
   const prepared = assembleWithFaults(assemble, faults);
@@ -100,13 +108,14 @@ export function runColumn(
   const { result } = runCase(chosen, caseName, assembled, {
     ...resultOnly,
     seed,
+    maxEvents,
     deadline: setup.deadline,
     observers: setup.script ? [] : [createRequestObserver(assembled, sent, true)],
     onMeasured: (measured) => (details = measured),
     onProgress: (virtualTime, until, events) =>
       onProgress({ caseName, virtualTime, until, events }),
   }).recording;
-  const capacity = evaluateCapacity(setup.scenario, prepared, result, { seed });
+  const capacity = evaluateCapacity(setup.scenario, prepared, result, { seed }, maxEvents);
   skipFaultGuards({ cases: [result] });
   const { faultEffects = [] } = result.facts!;
   const isListed = column.ownCase?.column !== undefined;
@@ -118,6 +127,8 @@ export function runColumn(
     isListed,
   };
   const summary = summarizeSystemRun(name, context, details, result);
+  if (maxEvents && result.events > maxEvents)
+    return withExpectations({ ...stop("the run"), broken: summary.broken }, details.expect, result);
   const missingFeatures = [
     ...(column.setup.lacks ?? []),
     ...(isListed ? summary.unsupported : []).map((feature) => ({

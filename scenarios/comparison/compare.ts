@@ -54,6 +54,8 @@ export interface CompareOptions {
   readonly references?: readonly System[];
   /** The time within which a request counts as served. Defaults to 1 s or the scenario's timeout. */
   readonly deadline?: Duration;
+  /** Stops each run after this many events. A stopped column has no metrics, and is undecided. */
+  readonly maxEvents?: number;
   onProgress?(contender: string, done: Progress): void;
 }
 
@@ -100,6 +102,7 @@ export function compare(
     lowersRate: true,
     references: true,
     deadline: true,
+    maxEvents: true,
     onProgress: true,
   });
   validateOptions("compare", { contenders }, { contenders: contenderKeys });
@@ -130,7 +133,7 @@ export function planComparison(
     return each.column ? { ...each, system } : [];
   });
   const scenario = { ...(extension?.scenario ?? source), faultPeers };
-  const shared = prepareSharedSetup(scenario, seed);
+  const shared = prepareSharedSetup(scenario, seed, options.maxEvents);
   const differsByCase = hasDifferentLoads(scenario);
   const ownLengths = differsByCase ? scenario.cases.map(({ duration = 0 }) => duration) : [];
   const loadEnds = Math.max(shared.assembled.phases.loadEnds, ...ownLengths);

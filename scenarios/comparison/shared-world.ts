@@ -30,12 +30,20 @@ export interface SharedSetup {
   readonly randomFaults: readonly FaultSpec[];
   /** A request that takes longer counts as not served, in µs. Drivers' timeouts differ. */
   readonly deadline: number;
+  readonly maxEvents?: number | undefined;
 }
 
 /** @throws RangeError with a user-facing message if the scenario cannot be deployed */
-export function prepareSharedSetup(scenario: Scenario, seed: number): SharedSetup {
+export function prepareSharedSetup(
+  scenario: Scenario,
+  seed: number,
+  maxEvents?: number,
+): SharedSetup {
   const baseCase = findBaseCase(scenario);
-  const { assembled } = prepare({ ...scenario, cases: [baseCase] }, { seed, changes: {} })[0]!;
+  const { assembled } = prepare(
+    { ...scenario, cases: [baseCase] },
+    { seed, changes: {}, probeLimit: maxEvents },
+  )[0]!;
   const plannedFaults = baseCase.faults ?? scenario.faults;
   return {
     scenario,
@@ -43,6 +51,7 @@ export function prepareSharedSetup(scenario: Scenario, seed: number): SharedSetu
     assembled,
     plannedFaults,
     randomFaults: listDerivedFaults(assembled, (index) => index >= plannedFaults.length),
+    maxEvents,
     deadline: chooseDeadline(scenario, baseCase),
   };
 }
@@ -52,7 +61,7 @@ export function prepareSharedSetup(scenario: Scenario, seed: number): SharedSetu
  * responses, and closed-loop clients then send at the same pace to every system.
  */
 export function recordSharedRequests(setup: SharedSetup, seed: number): Script {
-  const { scenario, baseCase, plannedFaults, randomFaults } = setup;
+  const { scenario, baseCase, plannedFaults, randomFaults, maxEvents } = setup;
   // The base case's read preference must not change the level of the other systems, and each system
   // times the reads of `readBack` from its own acknowledgments.
   const share = ({ readBack: _, ...workload }: Workload) => withChosenReads(workload);
@@ -60,11 +69,21 @@ export function recordSharedRequests(setup: SharedSetup, seed: number): Script {
   const { readWarnings, clientGroups } = setup.assembled;
   const { assembled } =
     readWarnings?.length || clientGroups.some(({ workload }) => workload.readBack)
-      ? prepare({ ...mapWorkloads(scenario, share), cases }, { seed, changes: {} })[0]!
+      ? prepare(
+          { ...mapWorkloads(scenario, share), cases },
+          { seed, changes: {}, probeLimit: maxEvents },
+        )[0]!
       : setup;
   const { topology, settle = defaultSettle } = withCaseSetup(scenario, baseCase);
   const faultFree = { ...assembled, schedule: [], faults: [] };
-  const recorded = recordScript(faultFree, seed, topology.zones, assembled.phases.loadEnds, settle);
+  const recorded = recordScript(
+    faultFree,
+    seed,
+    topology.zones,
+    assembled.phases.loadEnds,
+    settle,
+    maxEvents,
+  );
   const operations = recorded.operations.flatMap(splitBatch).map(assignPutValue);
   return { ...recorded, operations, faults: [...plannedFaults, ...randomFaults] };
 }

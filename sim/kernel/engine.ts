@@ -102,7 +102,10 @@ export class Engine {
   private pause(): void {
     const { now, events } = this.parts.run;
     if (events > this.nextLimitCheck) this.checkLimits();
-    this.nextPause = Math.min(this.nextLimitCheck, reportPosition(now, events));
+    this.nextPause = Math.min(
+      this.nextLimitCheck,
+      reportPosition(now, events, this.parts.maxEvents),
+    );
   }
 
   /**

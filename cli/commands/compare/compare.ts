@@ -59,6 +59,12 @@ const withCompareOptions = (command: Command): Command =>
         "run seeds a to b (20 means 1..20), and report distributions and paired differences",
       ).conflicts("seed"),
     )
+    .addOption(
+      new Option(
+        "--max-events <n>",
+        "stop each run after n events, with the verdict unknown",
+      ).conflicts("pacelc"),
+    )
     .option("--verbose", "print every metric and the setup of each system")
     .addOption(
       new Option(
@@ -102,7 +108,7 @@ async function compareNamed(io: Io, name: string, flags: CompareFlags): Promise<
   const request = await readComparison(io, name, flags);
   const { seeds } = request;
   // Workers cannot print the probes' notes.
-  probePlacements(request.scenario);
+  probePlacements(request.scenario, request.options.maxEvents);
   if (flags.pacelc) return comparePacelc(io, request);
   return seeds === undefined ? compareOnce(io, request) : compareSeeds(io, request, seeds);
 }

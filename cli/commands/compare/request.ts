@@ -25,6 +25,7 @@ import type { SeedRange } from "../../run-store/replay-command.ts";
 import { formatTableArgs, formatWorkloadArgs } from "../../run-store/replay-command.ts";
 import type { PageFlag } from "../../run-store/single-page.ts";
 import type { Io } from "../../terminal/io.ts";
+import { parseLimit } from "../run/run-request.ts";
 
 export interface CompareFlags extends LoadFlags, PageFlag {
   readonly systems?: string;
@@ -32,6 +33,7 @@ export interface CompareFlags extends LoadFlags, PageFlag {
   readonly set?: readonly string[];
   readonly seed?: string;
   readonly seeds?: string;
+  readonly maxEvents?: string;
   readonly pacelc?: true;
   readonly jobs?: string;
   readonly out?: string;
@@ -123,6 +125,7 @@ export async function loadComparison(io: Io, input: CompareInput): Promise<Compa
     lowersRate: flags.rate === undefined && !flags.set?.some((each) => /\brate\b/.test(each)),
     references: await Promise.all(listedSystems.map((each) => each.load([]))),
     ...(deadline === undefined ? {} : { deadline }),
+    ...(flags.maxEvents !== undefined && { maxEvents: parseLimit(flags.maxEvents) }),
   };
   const replayWords = ["npx", "quorate", "compare", name];
   if (flags.pacelc) replayWords.push("--pacelc");
@@ -130,6 +133,7 @@ export async function loadComparison(io: Io, input: CompareInput): Promise<Compa
   if (flags.faults !== undefined) replayWords.push("--faults", flags.faults);
   replayWords.push(...(flags.set ?? []).flatMap((change) => ["--set", change]));
   replayWords.push(...formatTableArgs(load), ...formatWorkloadArgs(load.load));
+  if (flags.maxEvents !== undefined) replayWords.push("--max-events", flags.maxEvents);
   return {
     scenario,
     contenders,

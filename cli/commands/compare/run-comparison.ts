@@ -51,7 +51,13 @@ export async function loadColumnRunner(
 /** Runs a sweep with one comparison for each seed. `discard` removes its journal. */
 export async function sweepComparison(io: Io, request: CompareRequest, seeds: SeedRange) {
   const { flags, scenario, input, parallelism } = request;
-  const manner = { changes: parseChanges(flags.set), ...input.load, ...input.faults };
+  const { maxEvents } = request.options;
+  const manner = {
+    changes: parseChanges(flags.set),
+    ...input.load,
+    ...input.faults,
+    ...(maxEvents && { maxEvents }),
+  };
   const plan = { scenarios: [scenario.name], seeds, manner, compared: flags.systems ?? "all" };
   const sweep = { plan, requested: [scenario], flags };
   const folder = flags.report && !flags.page ? await openSweepFolder(io, sweep) : undefined;

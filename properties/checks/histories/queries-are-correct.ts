@@ -1,4 +1,5 @@
 import { isStrong, isWrite, type Operation } from "../../../sim/client/history.ts";
+import { trackItems } from "../../../sim/kernel/activity.ts";
 import { toSeconds } from "../../../sim/kernel/time.ts";
 import { appendTo } from "../../../sim/parts/collections/group-by.ts";
 import type { SortKey } from "../../../sim/parts/requests/operation.ts";
@@ -52,7 +53,7 @@ export const queriesAgreeGivenIndexes = (localIndexes: readonly LocalIndex[]): H
         queries.filter(({ range }) => range!.index === undefined),
       );
       let items = 0;
-      for (const query of queries) {
+      for (const query of trackItems("checking queries", queries)) {
         items += query.page?.items.length ?? 0;
         const collection = collections.get(getCollectionName(query)) ?? new Map();
         const index = findIndex(query);

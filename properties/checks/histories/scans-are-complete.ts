@@ -1,5 +1,6 @@
 import { getEnd, getStart } from "../../../sim/client/event-order.ts";
 import { isStrong, isWrite, type Operation } from "../../../sim/client/history.ts";
+import { trackItems } from "../../../sim/kernel/activity.ts";
 import { appendTo } from "../../../sim/parts/collections/group-by.ts";
 import { type ItemKey, itemName, toItemKey } from "../../../sim/parts/requests/item-key.ts";
 import type { PageItem } from "../../../sim/parts/requests/operation.ts";
@@ -37,7 +38,7 @@ export const scansAreComplete = defineHistoryCheck({
     const singleItemOperations = splitTransactions(operations);
     const writes = groupWritesByItem(singleItemOperations);
     const items = groupItemsByTable(singleItemOperations);
-    for (const pages of scans) {
+    for (const pages of trackItems("checking scans", scans)) {
       const error = findScanError(pages, items, writes);
       if (error === undefined) continue;
       const { request, process, invoked } = pages[0]!;

@@ -5,6 +5,7 @@
  * budget runs out.
  */
 
+import { trackCalls } from "../../../sim/kernel/activity.ts";
 import { assert } from "../../../sim/kernel/assert.ts";
 import { type Budget, defaultBudget, isSpent } from "./budget.ts";
 import { Inspection } from "./inspection.ts";
@@ -38,13 +39,16 @@ export function checkLinearizable<State, Call>(
   const inspections = new Map<number, Inspection<Call>>();
   // First try a cheap guess at each part's order. Only the parts where the guess fails need a
   // search.
-  let open: readonly number[] = [...parts.keys()].filter((index) => {
-    const order = isSpent(remainingBudget) ? undefined : guessOrder(parts[index]!, model);
-    if (order === undefined || replay(parts[index]!, model, order) !== undefined) return true;
-    remainingBudget.steps -= order.length;
-    orders[index] = order;
-    return false;
-  });
+  const indexes = [...parts.keys()];
+  let open: readonly number[] = indexes.filter(
+    trackCalls("checking linearizability", indexes, (index) => {
+      const order = isSpent(remainingBudget) ? undefined : guessOrder(parts[index]!, model);
+      if (order === undefined || replay(parts[index]!, model, order) !== undefined) return true;
+      remainingBudget.steps -= order.length;
+      orders[index] = order;
+      return false;
+    }),
+  );
   for (let effort = 1; open.length > 0; effort *= 2) {
     if (isSpent(remainingBudget)) return { verdict: "unknown", open };
     const broken: number[] = [];

@@ -6,6 +6,7 @@
 import { getStart, toTime } from "../../../sim/client/event-order.ts";
 import type { Operation } from "../../../sim/client/history.ts";
 import { type History, isPaged } from "../../../sim/client/history.ts";
+import { trackCalls } from "../../../sim/kernel/activity.ts";
 import { appendTo, groupBy } from "../../../sim/parts/collections/group-by.ts";
 import { type ItemKey, itemName, toItemKey } from "../../../sim/parts/requests/item-key.ts";
 import type { PageItem, SortKey } from "../../../sim/parts/requests/operation.ts";
@@ -64,8 +65,10 @@ export function checkQueries(
   };
   const bySource = groupBy([...queries.values()], ([first]) => getSource(first!));
   const facts = [...bySource].map(([source, group]): QueryFacts => {
-    const found = group.map((pages) =>
-      source === "transaction" ? checkTransaction(pages[0]!, items) : checkPages(pages),
+    const found = group.map(
+      trackCalls("finding stale queries", group, (pages) =>
+        source === "transaction" ? checkTransaction(pages[0]!, items) : checkPages(pages),
+      ),
     );
     const before = stale.length;
     for (const [index, { isOutdated, omitted, missed }] of found.entries()) {

@@ -5,6 +5,7 @@
 
 import { getStart, toTime } from "../../../sim/client/event-order.ts";
 import { type History, isWeak, type Operation } from "../../../sim/client/history.ts";
+import { trackItems } from "../../../sim/kernel/activity.ts";
 import type { StaleRequest } from "../../results/incident.ts";
 import { splitHistoryByItem } from "../by-item.ts";
 import { getRegionlessItemName } from "../global-item-name.ts";
@@ -49,7 +50,7 @@ export function checkReads(
     const index = createWriteIndex(part.operations);
     onPart?.(part.operations, index);
     let items: WrittenItems | undefined;
-    for (const read of part.operations) {
+    for (const read of trackItems("finding stale reads", part.operations)) {
       if (read.kind !== "get" || read.outcome !== "ok" || read.phase !== "load") continue;
       const isEventual = isWeak(read);
       reads.total += 1;

@@ -1,3 +1,4 @@
+import { trackCalls } from "../../kernel/activity.ts";
 import type { Stored } from "../../kernel/system.ts";
 import { readUnits, writeUnits } from "../../parts/items/capacity-units.ts";
 import { sortKeyBytes, toItemKey } from "../../parts/requests/item-key.ts";
@@ -82,20 +83,22 @@ function listHottestItems(workload: DrawnWorkload): readonly Stored[] {
   const sortKeysPerKey = sort?.kind === "drawn" ? Math.min(sort.of, maxItems) : 0;
   const names = listHottestKeys(workload, Math.ceil(maxItems / Math.max(1, sortKeysPerKey)));
   const counters = new Set(workload.indexes && listKnownKeys(workload.keys, true, names.length));
-  return names.flatMap((key): readonly Stored[] => {
-    // The first put writes its request ID, 0. If that left the item unchanged, its indexes would
-    // not be written.
-    const value = workload.indexes !== undefined && !counters.has(key) ? -1 : 0;
-    const item = { key, value, bytes: (keyBytes ?? key.length) + valueBytes };
-    const tableItem = table === undefined ? item : { ...item, table };
-    if (sort === undefined) return [withAttributes(tableItem, workload)];
-    return Array.from({ length: sortKeysPerKey }, (_, sortIndex) =>
-      withAttributes(
-        { ...tableItem, sort: sortIndex, bytes: item.bytes + sortKeyBytes(sortIndex) },
-        workload,
-      ),
-    );
-  });
+  return names.flatMap(
+    trackCalls("listing the initial items", names, (key): readonly Stored[] => {
+      // The first put writes its request ID, 0. If that left the item unchanged, its indexes would
+      // not be written.
+      const value = workload.indexes !== undefined && !counters.has(key) ? -1 : 0;
+      const item = { key, value, bytes: (keyBytes ?? key.length) + valueBytes };
+      const tableItem = table === undefined ? item : { ...item, table };
+      if (sort === undefined) return [withAttributes(tableItem, workload)];
+      return Array.from({ length: sortKeysPerKey }, (_, sortIndex) =>
+        withAttributes(
+          { ...tableItem, sort: sortIndex, bytes: item.bytes + sortKeyBytes(sortIndex) },
+          workload,
+        ),
+      );
+    }),
+  );
 }
 
 /** Gives the item its attributes, as if it had been written at the start. */

@@ -10,7 +10,7 @@ import type { MemberSetup } from "../../../sim/systems/mongodb/member-setup.ts";
 import type { Vote } from "../../../sim/systems/mongodb/messages.ts";
 import { needsDisk } from "../../../sim/systems/mongodb/oplog-writer.ts";
 import { getOpTimeLsn } from "../../../sim/systems/mongodb/optime.ts";
-import type { MemberState } from "../../../sim/systems/mongodb/state.ts";
+import type { MemberState, Waiter } from "../../../sim/systems/mongodb/state.ts";
 import { electionJitter, isElectable } from "../../../sim/systems/mongodb/terms.ts";
 import type { LogView } from "../../contracts/animation-checks.ts";
 import type { ElectionRules, FailoverStatus } from "../../contracts/failover-status.ts";
@@ -53,6 +53,16 @@ function describeSet(setup: MemberSetup) {
   return sets.get(setup)!;
 }
 
+/** The newest waiter of each queue that only reads precede. */
+const searchedReads = new WeakMap<readonly Waiter[], Waiter>();
+
+function findOldestWrite(waiting: readonly Waiter[]): Waiter | undefined {
+  if (!waiting[0]?.isRead) return waiting[0];
+  let next = waiting.lastIndexOf(searchedReads.get(waiting)!) + 1;
+  while (waiting[next]?.isRead) searchedReads.set(waiting, waiting[next++]!);
+  return waiting[next];
+}
+
 function findObstacle(state: MemberState): FailoverStatus | undefined {
   const { role, primaryState, candidacy, primaryAt, journal, setup } = state;
   if (primaryState === undefined) {
@@ -64,7 +74,7 @@ function findObstacle(state: MemberState): FailoverStatus | undefined {
   if (primaryState.handingOverSince !== undefined) return { obstacle: "handover" };
   const [counted] = primaryState.counting;
   // A linearizable read waits for a majority too, but delays no write.
-  const oldest = counted ?? primaryState.waiting.find(({ isRead }) => !isRead);
+  const oldest = counted ?? findOldestWrite(primaryState.waiting);
   if (oldest === undefined) return undefined;
   const concern = counted?.concern ?? "majority";
   if (needsDisk(state, concern) && journal.durableUpTo < oldest.upTo) return { obstacle: "disk" };

@@ -49,7 +49,7 @@ export function admitWrite(
     if (takeTicket(flow)) return true;
     scheduleNextPeriod(state, flow, effects);
   }
-  flow.waiting = [...flow.waiting, write];
+  flow.waiting.push(write);
   effects.mark("write-slowed");
   return false;
 }

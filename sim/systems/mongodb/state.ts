@@ -116,7 +116,7 @@ export interface FlowControl {
   since: LocalTime;
   /** The majority commit position when the second began. */
   sustained: number;
-  waiting: readonly WaitingRequest[];
+  waiting: WaitingRequest[];
 }
 
 /** A write or linearizable read that is waiting for its response to be sent. */

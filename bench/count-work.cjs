@@ -2,7 +2,7 @@
  * Usage: node --require ./bench/count-work.cjs dist/cli/main.js COMMAND... --jobs 1
  *
  * Prints a command's function calls and allocated bytes as the last line of its standard error.
- * With COUNT_STEPS=1, it adds the steps: how often the busiest block of each function ran.
+ * With COUNT_STEPS=1, it adds the events and the steps: how often the busiest block of each function ran.
  */
 
 const { Session } = require("node:inspector");
@@ -42,6 +42,8 @@ process.on("exit", () => {
       observerCalls: countCalls(/^on(Step|Note|Mark|Message)\d*$/),
       bytes: growth + sum(freed),
       ...(countsSteps && {
+        // The result lists only the events of the main run, without those of its reruns.
+        events: countCalls(/^interpret$/),
         steps: sum(called.map(({ ranges }) => Math.max(...ranges.map(({ count }) => count)))),
       }),
     };

@@ -41,11 +41,11 @@ export function countWork(
     ...`${command} --jobs 1`.split(" "),
   ];
   const env = countsSteps ? { COUNT_STEPS: "1" } : {};
-  const { status, stdout, stderr } = spawnSync(findPinnedNode()!, args, {
+  const { status, stderr } = spawnSync(findPinnedNode()!, args, {
     cwd,
     env,
     encoding: "utf8",
   });
   t.is(status, 0, stderr);
-  return { counts: JSON.parse(stderr.trimEnd().split("\n").at(-1)!) as Counts, stdout };
+  return JSON.parse(stderr.trimEnd().split("\n").at(-1)!) as Counts;
 }

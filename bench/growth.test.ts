@@ -12,12 +12,11 @@ function listExcessGrowth(
 ) {
   const [small, large] = [1, 10].map((size) => {
     const scenario = { systems: [system], ...growthCases[name]!.describe(size) };
-    const { counts, stdout } = countWork(t, "run scenario.json --seed 1 --json", {
+    return countWork(t, "run scenario.json --seed 1", {
       scenario,
       edit,
       countsSteps: true,
     });
-    return { ...counts, events: JSON.parse(stdout).cases[0].events } as typeof counts;
   });
   const getGrowth = (count: string) => large![count]! / small![count]!;
   const format = (count: string) => `${count} grew ${getGrowth(count).toFixed(1)} times`;

@@ -17,7 +17,7 @@ const listChanges = (before: Counts, after: Counts) =>
 
 for (const command of Object.keys(committed.commands)) {
   test.serial(`${command} does the committed amount of work ${tags}`, (t) => {
-    const { counts } = countWork(t, command);
+    const counts = countWork(t, command);
     t.log(JSON.stringify(counts));
     if (process.env.UPDATE_WORK === "1") {
       committed.commands[command] = counts;
@@ -34,7 +34,7 @@ for (const recorder of ["startHistory(assembled)", "recordFingerprint()"]) {
     const edit = [/\[history,\s*unsent,/, `$&${recorder},`] as const;
     const [command, counts] = Object.entries(committed.commands)[0]!;
     // Only calls are compared, because editing the bundle allocates a copy of it.
-    t.regex(listChanges(counts, countWork(t, command, { edit }).counts).join(), /calls \+/i);
+    t.regex(listChanges(counts, countWork(t, command, { edit })).join(), /calls \+/i);
   });
 }
 

@@ -43,10 +43,10 @@ export const growthCases: Readonly<Record<string, GrowthCase>> = {
     describe: (size) => ({
       table: orders,
       workload: {
-        requests: { put: 1, delete: 1, query: 1, scan: 1 },
+        requests: { put: 1, delete: 1, query: 1, scan: 3 },
         limit: 5,
-        rate: 10,
-        keys: 20 * size,
+        rate: 20,
+        keys: 35 * size,
       },
       duration: "1s",
     }),

@@ -6,7 +6,15 @@ import {
   type ScorecardCell,
   type ScorecardRow,
 } from "../../properties/outcome/scorecard.ts";
-import { type Cell, indented, type Paint, renderColumns, renderParagraph } from "./terminal.ts";
+import {
+  blank,
+  type Cell,
+  indented,
+  type Paint,
+  renderColumns,
+  renderParagraph,
+  splitWords,
+} from "./terminal.ts";
 
 /** A cell wraps only if it is longer than this. */
 const cellWidth = 17;
@@ -112,15 +120,10 @@ export function renderScorecardText(
     ...lines,
     note ? indented(renderParagraph(note, width - 2)) : "",
     omitted.length > 0 ? `\n${renderScorecardText(rest, paint, width, isGrid)}` : "",
-  ]
-    .join("")
-    .replaceAll(blank, " ");
+  ].join("");
 }
 
-/** The table wraps at any white space, but not at this blank character. */
-const blank = "\u2800";
-
-/** Keeps each figure with its unit, and "worst" with its figure, where a long cell wraps. */
+/** Keeps "worst" with its figure where a long cell wraps. */
 const formatCell = (cell: ScorecardCell | undefined): string =>
   (cell?.brief ?? lowerFirst(cell?.text ?? "–")).replaceAll(/\u00a0|(?<=, worst) (?=\d)/g, blank);
 
@@ -136,7 +139,7 @@ const getSymbol = ({ cells, isMarked }: ScorecardRow): string =>
 /** Returns a column's minimum width, and the widths at which its cells and its heading wrap less. */
 function measureColumn(heading: string, texts: readonly string[], maxWidth: number) {
   const measure = (lines: readonly string[]) => Math.max(...lines.map(({ length }) => length)) + 2;
-  const words = measure([heading, ...texts].flatMap((text) => text.split(" ")));
+  const words = measure([heading, ...texts].flatMap(splitWords));
   const cells = measure(texts);
   return {
     heading: lowerFirst(heading),

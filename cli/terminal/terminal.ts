@@ -81,6 +81,16 @@ export const widestCell = (rows: readonly (readonly Cell[])[], column: number): 
 const splitCell = ({ text }: Cell): readonly string[] =>
   (typeof text === "string" ? [text] : text).map(printable);
 
+/** The table wraps at any white space, but not at this blank character. */
+export const blank = "\u2800";
+
+/** The space between a number and its unit. */
+const unbreakableSpace = /(?<=\d)[ \u00a0](?=%|(?:[mµ]?s|min|h|[WR]CU|[kKMGT]i?B)\b)/g;
+
+/** Splits text wherever a table may wrap it. */
+export const splitWords = (text: string): readonly string[] =>
+  text.replace(unbreakableSpace, blank).split(" ");
+
 /**
  * Renders rows with the given column widths, which include two spaces of padding. Longer text
  * wraps. In a row with fewer cells, the last cell spans the remaining columns.
@@ -96,14 +106,16 @@ export function renderColumns(
     style: { "padding-left": 0, "padding-right": 2, head: [], border: [], compact: true },
   });
   for (const row of rows) {
-    const cells = row.map((cell) => (cell.paint ?? identity)(splitCell(cell).join("\n")));
+    const cells = row.map((cell) =>
+      (cell.paint ?? identity)(splitCell(cell).join("\n").replace(unbreakableSpace, blank)),
+    );
     const missing = widths.length - row.length;
     const last = cells.at(-1) ?? "";
     table.push(
       missing === 0 ? cells : [...cells.slice(0, -1), { content: last, colSpan: missing + 1 }],
     );
   }
-  const lines = table.toString().split("\n");
+  const lines = table.toString().replaceAll(blank, " ").split("\n");
   return lines.map((line) => `${line.trimEnd()}\n`).join("");
 }
 

@@ -85,7 +85,7 @@ const splitCell = ({ text }: Cell): readonly string[] =>
 export const blank = "\u2800";
 
 /** The space between a number and its unit. */
-const unbreakableSpace = /(?<=\d)[ \u00a0](?=%|(?:[mµ]?s|min|h|[WR]CU|[kKMGT]i?B)\b)/g;
+const unbreakableSpace = /(?<=\d) (?=%|(?:[mµ]?s|min|h|[WR]CU|[kKMGT]i?B)\b)/g;
 
 /** Splits text wherever a table may wrap it. */
 export const splitWords = (text: string): readonly string[] =>

@@ -1,6 +1,6 @@
 import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import { resolveScenarioAlias } from "../../../scenarios/catalog/aliases.ts";
-import { claims as allClaims } from "../../../scenarios/catalog/claims.ts";
+import { claims as allClaims, claimGroups } from "../../../scenarios/catalog/claims.ts";
 import { coreScenarios } from "../../../scenarios/catalog/core-scenarios.ts";
 import { type Topic, topics } from "../../../scenarios/engine/topics.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
@@ -123,7 +123,7 @@ function sortByRelevance(
   );
 }
 
-/** Returns the scenarios that match every word, or all the words as one phrase. */
+/** Returns the scenarios that match every word, or all the words as a phrase or as a group of claims. */
 function searchScenarios(
   scenarios: readonly ListedScenario[],
   words: readonly string[],
@@ -132,7 +132,10 @@ function searchScenarios(
     const text = buildSearchText(scenario);
     return (
       words.every((word) => matchesSearchWord(text, word)) ||
-      matchesSearchWord(text, words.join(" "))
+      matchesSearchWord(text, words.join(" ")) ||
+      scenario.claims.some(
+        (id) => normalizeTerm(claimGroups[id[0]!] ?? id) === normalizeTerm(words.join(" ")),
+      )
     );
   });
   if (matches.length > 0) return matches;

@@ -33,6 +33,16 @@ const searches: readonly (readonly [words: string, scenario: string])[] = [
   ["network partition", "cassandra-network-partition"],
   ["CAP", "network-partition"],
   ["pacelc", "network-partition"],
+  ["PACELC", "latency-or-consistency"],
+  ["write amplification", "index-units"],
+  ["write path", "path-of-a-request"],
+  ["conflict resolution", "last-write-wins-in-riak"],
+  ["multi-tenant", "noisy-neighbours"],
+  ["composite key", "one-query-for-a-customers-orders"],
+  ["rdbms", "relational-secondary-index"],
+  ["symmetry", "storage-node-failures"],
+  ["aggregation", "stream-aggregate"],
+  ["strongly consistent", "strong-reads-through-failover"],
   ["minority-cut", "network-partition"],
 ];
 

@@ -12,7 +12,7 @@ eventual-reads,stale,staleness,stale-read|eventual,replica-lag,gsi-lag
 consistency|consistent,linearizable,stale,strong-read
 zones,availability-zone,az,rack
 network-partition,split-brain,netsplit,partition-tolerance
-cp-vs-ap,cap,cap-theorem,pacelc|network-partition
+cp-vs-ap,cap,cap-theorem,pacelc|network-partition,latency-or-consistency
 wcu,write-capacity,write-capacity-unit,write-unit|provisioned-capacity
 rcu,read-capacity,read-capacity-unit,read-unit|provisioned-capacity,read-cost
 ttl,time-to-live,expiry|expir
@@ -26,8 +26,15 @@ latency|slow
 deploy|rolling,upgrade
 outage|incident
 transaction,acid
-relational|postgres,postgresql,mysql,patroni,standby
-lost-update|optimistic-locking,conditional`;
+relational|rdbms,postgres,postgresql,mysql,patroni,standby
+lost-update|optimistic-locking,conditional
+strong-read|strongly-consistent,strong-consistency,linearizab
+write-amplification|index-units
+conflict-resolution|last-write-wins,last-writer-wins,lww,sibling,vector-clock,shopping-cart
+multi-tenan|tenant,noisy-neighbor
+composite-key|compound-key,sort-key,key-design
+symmetr|leaderless,peer-to-peer
+aggregat|materialized-view`;
 
 /** Names of settings, keys, flags, faults and commands, which are too common to search for. */
 const inputNames = `replicationFactor,N,rf,replicas,copies
@@ -66,7 +73,8 @@ clock-offset,clock-skew
 compare,diff
 run,simulate,report
 new,init,create
-list,search,scenarios`;
+list,search,scenarios
+watch,reload`;
 
 /** Ignores case, separators and a plural "s". */
 export const normalizeTerm = (term: string): string =>

@@ -1,5 +1,5 @@
-import { readdirSync } from "node:fs";
-import { basename, extname } from "node:path";
+import { existsSync, readdirSync } from "node:fs";
+import { basename, extname, join, resolve } from "node:path";
 import { resolveScenarioAlias, scenarioAliases } from "../../scenarios/catalog/aliases.ts";
 import { searchFaults } from "../../scenarios/engine/fuzz/fault-search.ts";
 import { fuzzPrefix } from "../../scenarios/engine/fuzz/prefix.ts";
@@ -87,14 +87,19 @@ export async function findScenario(
   // A run that was started by an alias keeps the alias as its name, because output folders, JSON
   // fields and config hashes contain the name.
   if (scenario !== undefined) return currentName === name ? scenario : { ...scenario, name };
-  if (/[/\\]/.test(name)) {
-    throw new UsageError(
-      `unsupported scenario file "${name}": expected a name that ends in .yaml, .json, .mjs, .js or .ts`,
-    );
-  }
   if (databaseNames.some((database) => database === name)) {
     throw new UsageError(
       `"${name}" is a database, not a scenario: did you mean \`quorate fuzz ${name}\`?`,
+    );
+  }
+  if (name !== "" && io.directory !== undefined && existsSync(`${resolve(io.directory, name)}/`)) {
+    throw new UsageError(
+      `"${name}" is a folder: name its scenario files, as in ${join(name, "*.yaml")}`,
+    );
+  }
+  if (/[/\\]/.test(name)) {
+    throw new UsageError(
+      `unsupported scenario file "${name}": expected a name that ends in .yaml, .json, .mjs, .js or .ts`,
     );
   }
   const allNames = (readBuiltIndex(io.scenarios) ?? (await loadAllScenarios(io))).map(

@@ -4,7 +4,7 @@
  */
 
 import type { ScenarioOrigin } from "../../../../scenarios/engine/overrides/variants.ts";
-import { isObject } from "../../../../scenarios/inputs/parsing.ts";
+import { InputError, isObject } from "../../../../scenarios/inputs/parsing.ts";
 import { selectEdits } from "../../../../scenarios/scenario-file/controls.ts";
 import { loadSystemModules } from "../../../../scenarios/scenario-file/deployment/systems.ts";
 import {
@@ -36,9 +36,9 @@ export async function listAllErrors(
   changes: ScenarioOrigin["edits"] = {},
 ): Promise<readonly string[]> {
   if (first.path[0] === "controls") return [first.message];
-  const original = parseScenarioDocument(text, options.name ?? defaultFileName);
-  const edits = selectEdits(original, changes);
-  const document = applyEdits(original, edits);
+  const edited = readEditedDocument(text, options, changes);
+  if (edited === undefined) return [first.message];
+  const { edits, document } = edited;
   const file = new Draft(document.data);
   const messages = new Map<Draft, string>();
   const removed: string[] = [];
@@ -60,6 +60,22 @@ export async function listAllErrors(
   return [...new Set(messages.values())].sort((one, other) =>
     padNumbers(one) < padNumbers(other) ? -1 : 1,
   );
+}
+
+/** Returns undefined if the file's error also prevents the changes, as it does for a control. */
+function readEditedDocument(
+  text: string,
+  { name = defaultFileName }: ParseScenarioOptions,
+  changes: NonNullable<ScenarioOrigin["edits"]>,
+) {
+  try {
+    const original = parseScenarioDocument(text, name);
+    const edits = selectEdits(original, changes);
+    return { edits, document: applyEdits(original, edits) };
+  } catch (error) {
+    if (error instanceof InputError) return undefined;
+    throw error;
+  }
 }
 
 interface FoundError {

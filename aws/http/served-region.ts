@@ -143,13 +143,32 @@ export async function openServedRegion(options: ServedOptions): Promise<ServedRe
   };
 }
 
-const validateTargets = ({ machines }: OpenRegion, faults: readonly FaultSpec[]): void =>
+const stoppingKinds: readonly FaultSpec["kind"][] = ["crash", "kill", "restart", "wipe"];
+
+function validateTargets({ machines }: OpenRegion, faults: readonly FaultSpec[]): void {
   validateFaultTargets(faults, { machines: machines.map(({ name }) => name), zones });
+  for (const fault of faults) {
+    if (stoppingKinds.includes(fault.kind) && createFault(fault).machines.includes(callerProcess))
+      throw new RangeError(
+        `a fault cannot stop machine "${callerProcess}", which represents the server's clients`,
+      );
+  }
+}
+
+/** The caller's machine must survive a zone outage, because it holds the server's calls and timers. */
+function spareCaller({ machines }: OpenRegion, fault: FaultSpec): readonly FaultSpec[] {
+  if (fault.kind !== "zone-outage") return [fault];
+  const { zone, ...fields } = fault;
+  return machines
+    .filter((machine) => machine.zone === zone && machine.name !== callerProcess)
+    .map(({ name }) => ({ ...fields, kind: "crash", machine: name }));
+}
 
 function injectFaults(region: OpenRegion, faults: readonly FaultSpec[]): void {
   const { simulation } = region;
   validateTargets(region, faults);
-  for (const fault of faults) simulation.addFault(createFault(shiftFault(fault, simulation.now)));
+  for (const fault of faults.flatMap((each) => spareCaller(region, each)))
+    simulation.addFault(createFault(shiftFault(fault, simulation.now)));
 }
 
 function scheduleRandomFaults(

@@ -1,5 +1,6 @@
 /** Deploys the storage nodes and their initial replicas. */
 
+import { predates } from "../../../kernel/model-version.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { Zone } from "../../../kernel/system.ts";
 import { type MachineSpec, type Placement, place } from "../../../kernel/topology.ts";
@@ -79,9 +80,12 @@ export function storagePlacements(
     tables,
     options.config.keySalt,
   );
+  // Only a node that hosts new tables needs to distinguish a restart from a wipe.
+  const isFormatted = options.changingTables && !predates(config.modelVersion, "0.8.0");
+  const initialDisk = isFormatted && { disk: [{ kind: "formatted" as const }] };
   return [
     ...[...nodeSetups].map(([node, setup]) =>
-      place({ address: node, machine: node, role: storageNode, setup }),
+      place({ address: node, machine: node, role: storageNode, setup, ...initialDisk }),
     ),
     ...layout.routes.flatMap((route) =>
       placeReplicas(route, layout, options, stored.get(route.id), nodeSetups),

@@ -24,7 +24,8 @@ import {
 
 export function restoreHostedReplicas(state: NodeState, records: readonly NodeDiskRecord[]): void {
   for (const record of records) {
-    if (record.kind !== "rates-changed")
+    if (record.kind === "formatted") state.hasOriginalDisk = true;
+    else if (record.kind !== "rates-changed")
       state.hostingChanges.set(record.partition, record.kind === "hosted");
   }
 }

@@ -68,6 +68,8 @@ export interface NodeState {
   readonly setup: NodeSetup;
   /** It is 0 until the first restart and increases with each one. */
   readonly incarnation: number;
+  /** Set if the disk has its initial "formatted" record, which a wipe erases permanently. */
+  hasOriginalDisk?: true;
   /** Set from a drain until the next restart. */
   isDrained?: true;
   /**
@@ -115,7 +117,7 @@ export interface NodeState {
 }
 
 /** A node persists the replicas that it hosts and the capacity updates that it has applied. */
-export type NodeDiskRecord = NodeRecord | RatesChanged;
+export type NodeDiskRecord = NodeRecord | RatesChanged | { readonly kind: "formatted" };
 
 export type NodeEffects = Effects<DynamoMessage, NodeDiskRecord>;
 

@@ -99,8 +99,8 @@ function forgetPartition(state: NodeState, id: string, at: LocalTime, effects: N
 
 /**
  * Hosts a replica of a new partition. As with the child of a split, the first leader waits for the
- * other members to start. A node that has restarted may be learning of the partition late and may
- * have lost its data, so its replica first recovers the promised ballot from the others.
+ * other members to start. A node that has been wiped may have hosted the partition before and
+ * forgotten its votes, so its replica first recovers the promised ballot from the others.
  */
 function hostNewPartition(state: NodeState, route: Route, effects: NodeEffects): void {
   const { id: partition, table, range, members, leader: firstLeader } = route;
@@ -108,8 +108,8 @@ function hostNewPartition(state: NodeState, route: Route, effects: NodeEffects):
     return;
   if (!state.routes.has(partition)) state.routes.set(partition, route);
   const { postSplitElectionDelay } = state.setup.config;
-  // The disk is known to be new only before the node's first restart.
-  const disk = hasRestarted(state) ? [] : [{ kind: "formatted" }];
+  const mayBeWiped = hasRestarted(state) && !state.hasOriginalDisk;
+  const disk = mayBeWiped ? [] : [{ kind: "formatted" }];
   hostReplica(
     state,
     { members, firstLeader, partition, table, range, standsAfter: postSplitElectionDelay },

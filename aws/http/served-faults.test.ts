@@ -1,0 +1,54 @@
+import test, { type ExecutionContext } from "ava";
+import { seconds } from "../../sim/kernel/time.ts";
+import { createFolder, defineTable, openFolder } from "../storage/store.test-helper.ts";
+
+async function serve(t: ExecutionContext) {
+  const server = await openFolder(createFolder(t), { tables: [defineTable("old")] });
+  t.teardown(() => server.region.close());
+  return {
+    ...server,
+    inject: (fault: object, until = seconds(1)) =>
+      server.region.control("POST", "/faults", JSON.stringify([{ ...fault, from: 0, until }])),
+  };
+}
+
+test("a call is served during an outage of the caller's zone, and after it", async (t) => {
+  const server = await serve(t);
+  await server.inject({ kind: "zone-outage", zone: "a" }, seconds(600));
+  const put = () =>
+    server.region.call("PutItem", { TableName: "old", Item: { id: { S: "during" } } });
+  let failures = 0;
+  while (failures < 10 && (await put()).status !== 200) failures += 1;
+  t.true(failures > 0 && failures < 10, `${failures} calls failed`);
+  await server.region.control("POST", "/heal", "");
+  await server.skip("5s");
+  t.is((await server.scan("old")).length, 1);
+});
+
+test("a fault that stops the caller's machine is rejected", async (t) => {
+  const server = await serve(t);
+  await t.throwsAsync(server.inject({ kind: "crash", machine: "outside" }), {
+    message: /cannot stop machine "outside"/,
+  });
+});
+
+test("a new table accepts writes after two storage nodes have restarted", async (t) => {
+  const server = await serve(t);
+  for (const machine of ["storage-a-1", "storage-b-1"])
+    await server.inject({ kind: "crash", machine });
+  await server.skip("5s");
+  await server.send("CreateTable", defineTable("new"));
+  await t.notThrowsAsync(server.put("new", "a"));
+});
+
+test("two wiped storage nodes do not form a quorum, even after another restart", async (t) => {
+  const server = await serve(t);
+  await server.send("CreateTable", defineTable("new"));
+  await server.put("new", "a");
+  await server.inject({ kind: "crash", machine: "storage-c-1" }, seconds(600));
+  for (const kind of ["wipe", "crash"]) {
+    for (const machine of ["storage-a-1", "storage-b-1"]) await server.inject({ kind, machine });
+    await server.skip("5s");
+    await t.throwsAsync(server.scan("new"), { message: /InternalServerError/ });
+  }
+});

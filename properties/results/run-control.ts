@@ -3,6 +3,8 @@ export interface RunControl {
   /** The name for `--set`. */
   readonly name: string;
   readonly label: string;
+  /** What a reader who changes the value must know. Several controls can have the same note. */
+  readonly note?: string;
   /** The value that ran, which need not be listed. */
   readonly value: string;
   readonly default: string;

@@ -135,6 +135,8 @@ export interface CaseResult {
   readonly name: string;
   /** Replaces the name for readers, if the case has a label or an override has merged cases. */
   readonly label?: string;
+  /** The author's caveat about the case. Absent in a setup that the scenario does not list. */
+  readonly note?: string;
   /** The names of the identical cases that ran once, as this case. */
   readonly mergedCases?: readonly string[];
   readonly system: string;

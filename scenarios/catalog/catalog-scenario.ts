@@ -57,6 +57,7 @@ export function catalogScenario(input: ScenarioInput): ReturnType<typeof scenari
         ...(answer.outcome?.length && { outcome: renameParts(answer.outcome) }),
         result: renameParts(answer.result),
         cause: renameParts(answer.cause ?? []),
+        ...(answer.notes && { notes: renameParts(answer.notes) }),
       },
     }),
     ...(figures && {

@@ -17,6 +17,7 @@ export interface FileCase {
   readonly name: string;
   readonly entry: Entry;
   readonly label: Entry | undefined;
+  readonly note: Entry | undefined;
   /** It adds to the file's `expect`. */
   readonly expect: Entry | undefined;
   readonly earlierNames: readonly string[];
@@ -51,7 +52,10 @@ export function splitCases(
   const names: string[] = [];
   const split = [...entries, ...(isObject(compared?.value) ? [compared] : [])].map((entry) => {
     const fields = entry.fields(caseSchema);
-    const unused = entry === compared ? (fields.name ?? fields.label ?? fields.expect) : undefined;
+    const unused =
+      entry === compared
+        ? (fields.name ?? fields.label ?? fields.note ?? fields.expect)
+        : undefined;
     unused?.fail(`${unused.key} does not apply to the compared case: remove it`, "key");
     const name =
       entry === compared ? entry.key : (fields.name ?? entry.fail('the case has no "name"')).line();
@@ -68,8 +72,8 @@ export function splitCases(
       keys,
       deploymentKeys: { table: keys.table, topology: keys.topology },
     };
-    const { label, expect } = fields;
-    const fileCase = { name, entry, label, expect, earlierNames: [...names], ...setup };
+    const { label, note, expect } = fields;
+    const fileCase = { name, entry, label, note, expect, earlierNames: [...names], ...setup };
     names.push(name);
     return { document: own, fileCase };
   });
@@ -115,7 +119,7 @@ function listValuePaths(value: unknown): readonly Path[] {
 }
 
 function listChanges({ value }: Entry): JsonObject {
-  const { name: _, label: __, expect: ___, system, ...changes } = value as JsonObject;
+  const { name: _, label: __, note: ___, expect: ____, system, ...changes } = value as JsonObject;
   return system === undefined ? changes : { ...changes, systems: [system] };
 }
 

@@ -66,6 +66,7 @@ export const readControlTargets = (document: ParsedDocument): readonly Control[]
   listEntries(document).map((entry) => ({
     name: entry.key,
     label: entry.fields(controlSchema).label?.line() ?? entry.key,
+    note: entry.fields(controlSchema).note?.line(),
     targets: listTargets(entry).map((each) => ({ name: each.string("a setting or a path") })),
     choices: readChoices(entry),
     default: "",

@@ -20,8 +20,8 @@ import { invariantNames } from "./expect/check-systems.ts";
 import { findBoundedMetric } from "./expect/metrics.ts";
 
 /**
- * A demonstration's answer, bounds and expected failures describe only its own setup, so the copy
- * has none, and no control run either. Any other file is returned as it is.
+ * A demonstration's answer, case notes, bounds and expected failures describe only its own setup, so
+ * the copy has none, and no control run either. Any other file is returned as it is.
  *
  * @param text a valid scenario file
  */
@@ -159,7 +159,7 @@ function repairReferences(
   const cases = mapEntries(file.cases, (each) => {
     const placeholders = String(asObject(each).label).match(/(?<=\{)[\w.-]+/g) ?? [];
     const isStale = placeholders.some((name) => removed.includes(name));
-    return isStale ? withValues(asObject(each), { label: undefined }) : each;
+    return withValues(asObject(each), { note: undefined, ...(isStale && { label: undefined }) });
   });
   const vary = Object.entries(asObject(file.vary))
     .map(([path, values]) => [movePath(path), values])

@@ -10,6 +10,7 @@ import { type Control, findChoice, formatValue } from "../engine/overrides/contr
 import { type AnswerPart, about, type CaseFigures } from "../engine/runner/evaluate/answer.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
 import { isObject } from "../inputs/parsing.ts";
+import type { FileCase } from "./cases.ts";
 import { listCaseSettings, phrases } from "./controls.ts";
 import type { Entry } from "./entry.ts";
 import { answerMetrics, boundedMetrics, findBoundedMetric } from "./expect/metrics.ts";
@@ -21,6 +22,7 @@ import { answerPartSchema, answerSchema } from "./schema/schema.ts";
 export function readPresentation(
   { metrics, answer, headline, labels, source, demonstration }: FileSetup["fields"],
   { lead, cases, name, file }: Scenario,
+  fileCases: readonly FileCase[],
 ): Partial<Scenario> {
   const columns = [...listCheckNames(cases), ...[...namedColumns.keys()].filter(isColumnName)];
   const names = metrics?.oneOrMore("a list such as [longestOutage, lost]", limits.shownMetrics, 0);
@@ -48,11 +50,18 @@ export function readPresentation(
     ...(shown && { metrics: shown }),
     ...(ownLabels && { labels: Object.fromEntries(ownLabels) }),
   };
+  const notes = fileCases.flatMap(({ name, note }) =>
+    (note?.oneOrMore("text, or a list of texts", limits.cases) ?? []).map((each) =>
+      readPart(each, cases, file?.controls ?? [], true, name),
+    ),
+  );
+  const parts = answer && readAnswer(answer, cases, file?.controls);
   return {
     source: source?.line() ?? name,
     ...(figures.length > 0 && { figures: { "–": figures } }),
     ...(Object.keys(changes).length > 0 && { lead: { ...lead, ...changes } }),
-    ...(answer && { answer: readAnswer(answer, cases, file?.controls) }),
+    ...(parts && { answer: parts }),
+    ...(notes.length > 0 && { answer: { result: [], ...parts, notes } }),
   };
 }
 
@@ -127,23 +136,27 @@ function readQualifiers(text: string, cases: readonly Case[]) {
   return { words, heading };
 }
 
+/** @param owner the case whose note this is */
 function readPart(
   part: Entry,
   cases: readonly Case[],
   controls: readonly Control[],
   isSentence: boolean,
+  owner?: string,
 ): AnswerPart {
-  const fields = isObject(part.value) ? part.fields(answerPartSchema) : { text: part };
+  const fields = isObject(part.value) && !owner ? part.fields(answerPartSchema) : { text: part };
   const entry = fields.text ?? part.fail('the entry has no "text"');
   const text = entry.line();
   if (/[{}]/.test(text.replaceAll(placeholder, "")))
     entry.expected("placeholders such as {longestOutage} or {longestOutage of CASE}");
   const subjects = fields.case?.oneOrMore("the name of a case", limits.cases) ?? [];
-  const caseNames = subjects.map((each) => findCase(each, each.line(), cases));
+  const caseNames = owner
+    ? [findCase(entry, owner, cases)]
+    : subjects.map((each) => findCase(each, each.line(), cases));
   const checks = listCheckNames(cases);
   const values = [...text.matchAll(placeholder)].map(([, name = "", qualifiers = ""]) => {
     const { words, heading } = readQualifiers(qualifiers, cases);
-    const own = heading ?? subjects[0]?.line();
+    const own = heading ?? owner ?? subjects[0]?.line();
     const value = checks.includes(name) ? undefined : readValue(name, words, own, cases, controls);
     if (typeof value === "string") return () => value;
     if (!value)

@@ -142,7 +142,7 @@ export function readScenarioSource(
   const built = addControls(combined, source, edits, fileCases, readCases, onNote);
   pathListers.set(built.file!, () => listEditablePaths(applyEdits(source.document, edits)));
   const cases = guardUnmodeledKeys(built.cases, notes);
-  const read = { ...built, ...readPresentation(fields, built), cases };
+  const read = { ...built, ...readPresentation(fields, built, fileCases), cases };
   return {
     scenario: scenario(demonstration ? toDemonstration(read, demonstration, fileCases) : read),
     notes,

@@ -19,6 +19,7 @@ cases:
       metrics: { writeAvailabilityMinoritySteadyState: { min: 95% }, staleReads: { min: 10% } }
   - name: Cassandra ONE
     label: Cassandra {level}
+    note: Cassandra's driver can send a third of the minority's requests to unreachable nodes.
     system: cassandra:ONE
     expect: *available
 
@@ -35,10 +36,8 @@ answer:
     DynamoDB with {dynamodbReads} reads {cap of DynamoDB}, Dynamo {cap of Dynamo R1W1},
     and Cassandra at {level} {cap of Cassandra ONE}
   cause:
-    - case: DynamoDB
-      text: A replica that cannot reach the others must either reject requests (CP) or risk stale results (AP).
-    - case: Cassandra ONE
-      text: At any level, Cassandra's driver can send a third of the minority's requests to unreachable nodes.
+    case: DynamoDB
+    text: A replica that is cut off must reject requests or risk stale results.
 headline: [DynamoDB, Dynamo R1W1]
 picture: partition
 metrics: [majorityWritesNotServed, minorityWritesNotServed, staleReads]

@@ -25,6 +25,9 @@ cases:
     expect: { metrics: { indexLagMax: { min: 1s } } }
   - name: underprovisioned GSI
     label: GSI with {indexWcu} WCU
+    note:
+      - The case with {indexWcu} WCU has a shortened queue, no burst capacity and no retries.
+      - Under a lasting load, it throttles {sustainedShare}.
     table: { wcu: 200, rcu: 200, indexes: [{ name: by-state, partitionKey: state, wcu: 10, rcu: 200 }] }
     # Without burst capacity, a short queue fills in seconds instead of minutes.
     settings: { burstSeconds: 0, gsiMinQueueSize: 20 }
@@ -33,7 +36,11 @@ cases:
 
 controls:
   indexWcu: { label: Write capacity of the GSI (WCU), set: cases.2.table.indexes.0.wcu, values: [5, 10, 100] }
-  updates: { label: Updates of the GSI, set: gsiPropagationMode, values: [asynchronous, synchronous] }
+  updates:
+    label: Updates of the GSI
+    set: gsiPropagationMode
+    values: [asynchronous, synchronous]
+    note: DynamoDB has no synchronous updates. They prevent stale queries, but writes wait and can time out.
 
 answer:
   outcome: >-
@@ -43,17 +50,8 @@ answer:
     By {indexLagP50 of healthy GSI} when healthy (the median, with assumed delays), and by up to {indexLagMax of GSI leader crash}
     after its leader crashed.
   cause:
-    - case: underprovisioned GSI
-      text: >-
-        Updates wait in a queue, and a full queue throttles the table's writes.
-        With {indexWcu} WCU, a shortened queue and no burst capacity, the GSI fell up to {indexLagMax} behind and throttled {throttledShare} of the requests.
-    - case: underprovisioned GSI
-      text: Under a lasting load, it throttles {sustainedShare}.
-    - case: GSI leader crash
-      text: >-
-        A synchronous update, which DynamoDB does not offer, lags too, but the write is acknowledged only after it.
-        No query is then stale, but writes are slower and can time out.
-        With {updates} updates and a crash, {requestsServed} of the requests were served.
+    case: underprovisioned GSI
+    text: Updates wait in a queue, and a full queue throttles the table's writes.
 headline: [GSI leader crash, underprovisioned GSI]
 picture: lag
 metrics: [indexLagP50, indexLagMax, staleQueries, throttling, requestsFailed]

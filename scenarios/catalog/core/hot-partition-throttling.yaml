@@ -16,9 +16,21 @@ cases:
     expect: { metrics: { throttledShare: { max: 0% } } }
 
 controls:
-  shards: { label: Shards of the key, set: cases.1.workload.shards, values: [1, 2, 5, 50] }
-  rate: { label: Rate of writes, set: workload.rate, values: [10/s, 40/s, 160/s] }
-  wcu: { label: Write capacity of the table (WCU), set: table.wcu, values: [1000, 10000, 40000] }
+  shards:
+    label: Shards of the key
+    set: cases.1.workload.shards
+    values: [1, 2, 5, 50]
+    note: &partitions Shards help only in different partitions. A table with more capacity has more partitions.
+  rate:
+    label: Rate of writes
+    set: workload.rate
+    values: [10/s, 40/s, 160/s]
+    note: *partitions
+  wcu:
+    label: Write capacity of the table (WCU)
+    set: table.wcu
+    values: [1000, 10000, 40000]
+    note: *partitions
 
 answer:
   outcome: >-
@@ -28,12 +40,8 @@ answer:
     case: one hot key
     text: One key lives in one partition, which sustains 1,000 WCU after a brief burst.
   cause:
-    - case: one hot key
-      text: The table has {wcu} WCU, and clients send writes of 50 WCU each at {rate}.
-    - case: key in 50 shards
-      text: >-
-        Shards help only if they fall into different partitions, and a table with more capacity has more partitions.
-        With {shards as shard}, the table served {writesServed} of the writes.
+    case: one hot key
+    text: The table has {wcu} WCU, and the key gets writes of 50 WCU at {rate}.
 metrics: [throttling]
 picture: throttling
 demonstration: true

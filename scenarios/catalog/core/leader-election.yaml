@@ -20,7 +20,11 @@ cases:
 controls:
   lease: { label: Leader lease, set: leaderLease, values: [1s, 2s, 4s] }
   detection: { label: Failure detection, set: failureDetectionTimeout, values: [500ms, 1s, 3s] }
-  preVote: { label: Pre-vote, set: preVote, values: ["on", "off"] }
+  preVote:
+    label: Pre-vote
+    set: preVote
+    values: ["on", "off"]
+    note: With pre-vote, a follower asks its peer first. Without it, a follower that is cut off starts elections.
 
 answer:
   outcome: >-
@@ -28,15 +32,10 @@ answer:
     Cutting a follower off from the leader caused {electionsStarted as election of follower cut off}
   result:
     case: leader crash
-    text: >-
-      For {longestOutage} if it is the leader, because the followers need {detection} of silence to start an election,
-      and the rest of the old lease of {lease} must pass. The longer wait decides.
+    text: For {longestOutage} when the leader crashes.
   cause:
-    - A follower's crash left {outage of follower crash}.
-    - case: follower cut off
-      text: >-
-        Pre-vote makes a follower ask its peer before it starts an election. With pre-vote {preVote},
-        a follower that was cut off from the leader caused {electionsStarted as election} and left {outage}.
+    case: leader crash
+    text: A follower must detect the failure ({detection}) and outwait the old lease ({lease}). The longer wait decides.
 metrics: [longestOutage, failovers]
 demonstration: { comparedQuestion: How long do writes stop when the leader crashes? }
 

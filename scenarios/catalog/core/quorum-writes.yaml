@@ -37,21 +37,23 @@ controls:
     label: Replicas that a write waits for (W)
     set: [cases.0.settings.writeQuorum, cases.1.settings.writeQuorum, cases.4.settings.writeQuorum]
     values: [1, 2, 3]
-  lease: { label: Leader lease, set: leaderLease, values: [1s, 2s, 3s] }
+    note: &alone At W=1, a leader that is cut off acknowledges writes alone until its lease expires.
+  lease:
+    label: Leader lease
+    set: leaderLease
+    values: [1s, 2s, 3s]
+    note: *alone
 
 answer:
   outcome: >-
     a failover left {loss of W=1, failover} at W=1 and {loss of W=2, failover} at W={quorum}.
     At W=3, one crash left {outage of W=3, one down}
   result:
-    - With a quorum of one, a failover lost {lost of W=1, failover as acknowledged write}.
+    - With one, a failover lost {lost of W=1, failover as acknowledged write}.
     - With three, one crash stopped writes for {longestOutage of W=3, one down}.
   cause:
-    - case: W=2, one down
-      text: With two, every majority has the write, and one replica can fail.
-    - case: W=1, failover
-      text: With one, a leader that is cut off acknowledges writes alone until its lease of {lease} expires.
-    - At W={quorum}, a failover left {loss of W=2, failover}, and one crash left {outage of W=2, one down}.
+    case: W=2, one down
+    text: With two, every majority has the write, and one replica can fail.
 headline: ["W=2, one down", "W=1, failover"]
 picture: animation
 metrics: [lost, requestsFailed]

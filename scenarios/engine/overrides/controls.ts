@@ -11,6 +11,7 @@ type Changes = Readonly<Record<string, string>>;
 export interface Control {
   readonly name: string;
   readonly label: string;
+  readonly note?: string | undefined;
   readonly targets: readonly ControlTarget[];
   /** In the file's order. A list of values has words that equal them. */
   readonly choices: readonly { readonly word: string; readonly value: string }[];
@@ -111,11 +112,11 @@ export const listRunControls = (
   cases: readonly ConfiguredCase[],
 ): readonly RunControl[] =>
   controls.flatMap((control) => {
-    const { name, label, choices } = control;
+    const { name, label, note, choices } = control;
     const value = findValue(name, controls, cases);
     const { word } = findChoice(control, control.default)!;
     const values = choices.map((each) => each.word);
-    return value ? { name, label, value, default: word, values } : [];
+    return value ? { name, label, value, default: word, values, ...(note && { note }) } : [];
   });
 
 /** Examples: "10,000", "2 s", and "1 shard" with a noun. */

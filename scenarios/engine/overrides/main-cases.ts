@@ -25,6 +25,7 @@ export function withoutControlRuns(scenario: Scenario): Scenario {
         outcome: keepNamed(answer.outcome),
         result: keepNamed(answer.result),
         cause: keepNamed(answer.cause),
+        ...(answer.notes && { notes: keepNamed(answer.notes) }),
       },
     }),
     cases,

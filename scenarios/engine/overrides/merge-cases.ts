@@ -6,6 +6,7 @@ import { predates } from "../../../sim/kernel/model-version.ts";
 import { canonicalText } from "../../../sim/kernel/trace/canonical-text.ts";
 import { groupBy } from "../../../sim/parts/collections/group-by.ts";
 import { hasName } from "../../../sim/parts/settings/setting.ts";
+import { answersQuestion } from "../runner/evaluate/answer.ts";
 import { formatCaseName } from "../runner/prepare/prepare.ts";
 import { needsStrongReads } from "../runner/prepare/read-preference.ts";
 import type { Case, Scenario } from "../scenario.ts";
@@ -30,7 +31,11 @@ export function mergeIdenticalCases(
   const isOverridden = changed.length > 0 || cases.some(({ modified }) => modified);
   if (!isOverridden || changed.some(editsOneCase)) return scenario;
   // A listed value keeps every case, so that the charts and the answer stay in place.
-  if (changed.length > 0 && scenario.answer && classifySetup(scenario, changes) === "listed")
+  if (
+    changed.length > 0 &&
+    answersQuestion(scenario.answer) &&
+    classifySetup(scenario, changes) === "listed"
+  )
     return scenario;
   const groups = [
     ...groupBy(cases, (each) => describeSetup(scenario, each, changed)).values(),

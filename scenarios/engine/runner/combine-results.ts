@@ -4,6 +4,7 @@ import type { CaseResult, RunRecording } from "../../../properties/results/run-r
 import { combineFingerprints } from "../../../sim/kernel/trace/fingerprint.ts";
 import { classifySetup } from "../overrides/setup-rule.ts";
 import type { Scenario } from "../scenario.ts";
+import { addCaseNotes } from "./evaluate/answer.ts";
 import { worstVerdict } from "./evaluate/case-verdict.ts";
 import { guardFaultEffects } from "./evaluate/fault-effects.ts";
 import { chooseLead, createKeyFinder } from "./evaluate/lead.ts";
@@ -22,11 +23,9 @@ export function buildResult(
   if (scenario.file?.requireFaultEffects !== false) guardFaultEffects(results);
   const lead = chooseLead(scenario, results);
   const verdict = worstVerdict(results.map((result) => result.verdict));
-  const answer = answerRun(
-    scenario,
-    { verdict, ...(lead && { lead }), cases: results },
-    workload === undefined && classifySetup(scenario, changes) !== "other",
-  );
+  const isListed = workload === undefined && classifySetup(scenario, changes) !== "other";
+  if (isListed) addCaseNotes(scenario.answer, results);
+  const answer = answerRun(scenario, { verdict, ...(lead && { lead }), cases: results }, isListed);
   return {
     tool,
     version,

@@ -67,10 +67,18 @@ export const systemSchema = {
 const shared = (key: string, description: string) =>
   ({ description, anyOf: [{ $ref: `#/properties/${key}` }] }) as const;
 
+const noteText = text("A sentence, which can have the placeholders of answer.");
+
 export const caseSchema = {
   ...mapping("A run that differs from the rest of the file in the keys that it has.", {
     name: text("The name of the case in JSON, in answer and in relativeTo."),
     label: text("Replaces the name for readers. {NAME} is the value of a control or a setting."),
+    note: oneOrMore(
+      "A caveat that is shown below the table, in the same setups as answer.",
+      noteText,
+      noteText,
+      limits.cases,
+    ),
     system: {
       description: "Replaces the file's system.",
       anyOf: [systemName, systemSchema],
@@ -96,6 +104,7 @@ const choice = { type: ["string", "number", "boolean"] } as const;
 export const controlSchema = {
   ...mapping("A value that readers can change, on the page or with --set NAME=VALUE.", {
     label: text("The control's name for readers."),
+    note: text("Shown beside the control, and in the terminal if its value is changed."),
     set: oneOrMore("The settings or paths that get the value.", target, target, limits.cases),
     values: {
       description: "The values that the answer describes, or a mapping from words to them.",

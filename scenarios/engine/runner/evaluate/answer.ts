@@ -46,6 +46,8 @@ export interface Answer {
   readonly result: readonly AnswerPart[];
   /** Sentences that explain the result, under the same condition. */
   readonly cause?: readonly AnswerPart[];
+  /** Caveats, which appear under any verdict. Each is part of the `note` of its first case. */
+  readonly notes?: readonly AnswerPart[];
 }
 
 export interface AnswerPart {
@@ -116,6 +118,12 @@ export interface WithCallableAnswer {
 export const hasParts = (answer: AnswerSource | undefined): answer is Answer =>
   typeof answer === "function" ? "result" in answer : typeof answer === "object";
 
+/** The answer of a file may consist only of the notes of its cases. */
+export const answersQuestion = (answer: AnswerSource | undefined): boolean =>
+  hasParts(answer) && answer.notes
+    ? Boolean(answer.result[0] ?? answer.outcome?.[0])
+    : answer !== undefined;
+
 /** Returns the indexes of the cases that an answer is about. */
 export function listAnswerCases(
   answer: AnswerSource | undefined,
@@ -184,6 +192,18 @@ export function buildAnswer(
   if (!hasParts(answer)) return callAnswerFunction(answer, cases);
   const sentences = joinParts(answer, (parts) => renderParts(parts, cases).texts);
   return sentences[0] ? sentences : undefined;
+}
+
+/** Changes the results in place, because a copy would lack their `metrics`. */
+export function addCaseNotes(answer: AnswerSource | undefined, cases: readonly CaseResult[]): void {
+  if (!hasParts(answer) || !answer.notes) return;
+  for (const [index, result] of cases.entries()) {
+    const own = answer.notes.filter(
+      ({ cases: [name] }) => index === (name === undefined ? 0 : findCaseIndex(cases, name)),
+    );
+    const note = renderParts(own, cases).texts.join(" ");
+    if (note) Object.assign(result, { note });
+  }
 }
 
 /** Returns the texts that apply, their topics and cases, and the names that a case lacks. */

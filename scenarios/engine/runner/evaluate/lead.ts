@@ -193,7 +193,7 @@ const listCaseNames = (cases: Scenario["cases"]): readonly string[] =>
 export function validateAnswer({ answer, cases }: Pick<Scenario, "answer" | "cases">): void {
   if (!hasParts(answer)) return;
   const given: Answer = typeof answer === "function" ? { ...(answer as Answer) } : answer;
-  validateOptions("answer", given, { outcome: true, result: true, cause: true });
+  validateOptions("answer", given, { outcome: true, result: true, cause: true, notes: true });
   const valid = listCaseNames(cases);
   // `result` is required, so it is checked even if it is missing.
   const fields = { result: undefined, ...(answer as object) };

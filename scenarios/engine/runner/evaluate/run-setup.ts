@@ -10,7 +10,13 @@ import type { CaseResult, FaultBand } from "../../../../properties/results/run-r
 import { computeMaxItemSize } from "../../../../sim/client/workload/value-size.ts";
 import { isRecorded } from "../../../../sim/client/workload/workload.ts";
 import { joinWithAnd } from "../../../../sim/faults/fault-formatting.ts";
-import { bytesText, countOf, lengthText } from "../../../../sim/parts/text/number-text.ts";
+import { toStandardSettings } from "../../../../sim/parts/settings/setting.ts";
+import {
+  bytesText,
+  countOf,
+  lengthText,
+  plainText,
+} from "../../../../sim/parts/text/number-text.ts";
 import { formatCapacity } from "../../capacity-text.ts";
 import type { ClientGroup } from "../prepare/client-placement.ts";
 import type { PreparedCase } from "../prepare/prepare.ts";
@@ -23,6 +29,66 @@ export function describeRunSetup(
   cases: readonly PreparedCase[],
   results: readonly CaseResult[],
 ): RunSetup {
+  return {
+    systems: [...new Set(cases.map(getTitle))],
+    text: `Setup: ${describeCases(cases, results)}`,
+    summary: summarizeCases(cases, results),
+    cases: results.map((each, at) => describeCases([cases[at]!], [each]) + describeSettings(each)),
+  };
+}
+
+/** Example: "DynamoDB, 60 requests/s for 6 s, faults of 4 s". */
+function summarizeCases(cases: readonly PreparedCase[], results: readonly CaseResult[]): string {
+  const findShared = (values: readonly (string | undefined)[]) =>
+    new Set(values).size === 1 ? values[0] : undefined;
+  const groups = cases.map(({ assembled }) => assembled.clientGroups);
+  const rate = findShared(groups.map(describeTotalRate));
+  const duration = findShared(
+    groups.map(
+      (each) =>
+        each[0] &&
+        lengthText(
+          Math.max(...each.map(({ until }) => until)) - Math.min(...each.map(({ from }) => from)),
+        ),
+    ),
+  );
+  const faults = results.flatMap((each) => each.faults);
+  const length = findShared(
+    faults.map(({ from, until }) => (until > from ? lengthText(until - from) : "")),
+  );
+  return [
+    findShared(cases.map(getTitle)),
+    duration ? `${rate ?? "requests"} for ${duration}` : rate,
+    length && `faults of ${length}`,
+    findShared(groups.flat().map(({ workload }) => (workload.retries ? "" : "no retries"))),
+  ]
+    .filter(Boolean)
+    .join(", ");
+}
+
+/** Returns undefined unless all groups send at constant rates during the same period. */
+function describeTotalRate(groups: readonly ClientGroup[]): string | undefined {
+  let total = 0;
+  for (const {
+    workload: { arrivals },
+    from,
+    until,
+  } of groups) {
+    if (arrivals.kind !== "open" || arrivals.rates?.length) return undefined;
+    if (from !== groups[0]!.from || until !== groups[0]!.until) return undefined;
+    total += arrivals.perSecond;
+  }
+  return total > 0 ? `${plainText(total)} request${total === 1 ? "" : "s"}/s` : undefined;
+}
+
+function describeSettings({ settings }: CaseResult): string {
+  const changed = toStandardSettings(settings).flatMap(({ name, value, isDefault }) =>
+    isDefault ? [] : `${name}=${value}`,
+  );
+  return changed.length > 0 ? ` Changed settings: ${changed.join(", ")}.` : "";
+}
+
+function describeCases(cases: readonly PreparedCase[], results: readonly CaseResult[]): string {
   const databases = mergeCases(cases.map((each) => [describeDatabase(each)]));
   const table = mergeCases(cases.map(describeTable));
   const groups = cases.map(({ assembled }) => assembled.clientGroups.map(listWorkloadFacts));
@@ -34,15 +100,12 @@ export function describeRunSetup(
     ? ` of ${mergeCases(counts)} of clients, per group`
     : "";
   const sentences = [
-    `Setup: ${databases}`,
+    databases,
     table && `Table: ${table}`,
     facts.length > 0 && `Workload${clients}: ${facts.filter(Boolean).join(", ")}`,
     describeFaults(results.map(({ faults }) => faults)),
   ];
-  return {
-    systems: [...new Set(cases.map(getTitle))],
-    text: `${sentences.filter(Boolean).join(". ")}.`,
-  };
+  return `${sentences.filter(Boolean).join(". ")}.`;
 }
 
 /** Lists the values that the cases have, and counts those cases if others have none. */

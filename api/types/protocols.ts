@@ -56,6 +56,7 @@ export type { Measure, Measures } from "../../properties/results/measure.ts";
 export type {
   CheckAspect,
   CheckDescription,
+  CheckedLimit,
   FoundAnomaly,
   SkipCause,
   SkippedCheck,

@@ -13,7 +13,7 @@ import { addReleasedFields, readField } from "../../sim/parts/settings/released-
 import type { CaseFacts } from "../results/case-facts.ts";
 import type { Measures } from "../results/measure.ts";
 import type { MetricScope } from "../results/metric-records/metric-scope.ts";
-import type { CheckDescription, FoundAnomaly, Verdict } from "../results/verdict.ts";
+import type { CheckDescription, CheckedLimit, FoundAnomaly, Verdict } from "../results/verdict.ts";
 
 export type { RoleStep, RoleView, Step, World } from "../../sim/kernel/observer.ts";
 
@@ -93,6 +93,8 @@ export interface Finding {
   /** The number of violations, if the check counts them. */
   readonly count?: number;
   readonly anomaly?: FoundAnomaly;
+  /** Set by a limit on a metric or an outage, if the run measured it. */
+  readonly limit?: CheckedLimit;
   /** How long after its estimated deadline a built-in guarantee was first seen to hold, in µs. */
   readonly lateBy?: number;
   /** The item whose history shows the violation. */

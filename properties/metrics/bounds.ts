@@ -87,11 +87,21 @@ export function checkMetric(
 ): Finding {
   const bounds = getBounds(measure);
   const verdict = checkLimit(bounds, limit);
-  const isOneNumber = verdict !== "unknown" && areClose(bounds);
-  const shown = isOneNumber ? { ...bounds, lower: Math.max(bounds.lower, measure.value) } : bounds;
-  const reason = describe(formatBounds(shown, format, isOneNumber));
+  const reason = describe(formatMeasured(measure, verdict, format));
   const advice = verdict === "unknown" ? `, but ${explain?.() ?? explainBounds(name, bounds)}` : "";
   return { verdict, checked: 1, reason: reason + advice };
+}
+
+/** An undecided limit lies between the bounds, so both are shown however close they are. */
+export function formatMeasured(
+  measure: Measure,
+  verdict: Verdict,
+  format: (value: number) => string,
+): string {
+  const bounds = getBounds(measure);
+  const isOneNumber = verdict !== "unknown" && areClose(bounds);
+  const shown = isOneNumber ? { ...bounds, lower: Math.max(bounds.lower, measure.value) } : bounds;
+  return formatBounds(shown, format, isOneNumber);
 }
 
 /** Returns the smallest or largest of several metrics, with its bounds. */

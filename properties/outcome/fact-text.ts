@@ -55,10 +55,11 @@ export function describeReasons(failures: readonly FailureCount[]): string {
 }
 
 /** For example, "9,054 of 9,070 requests served, 16 failed (9 no-answer, 7 no-leader)". */
-export function describeRequests(requests: RequestFacts, noun = ""): string {
+export function describeRequests(requests: RequestFacts, noun = "", listsErrors = true): string {
   const { total, served, failures, notSent } = requests;
   const causes = groupFailures(failures, "cause").map(
-    ({ name, count, members }) => `${countText(count)} ${name} (${describeReasons(members)})`,
+    ({ name, count, members }) =>
+      `${countText(count)} ${name}${listsErrors || name !== "failed" ? ` (${describeReasons(members)})` : ""}`,
   );
   if (notSent) causes.push(`about ${countText(notSent)} more not sent by stopped clients`);
   return [`${countText(served)} of ${countText(total)}${noun} served`, ...causes].join(", ");

@@ -34,10 +34,14 @@ export type FindingRow = readonly [name: string, text: string];
 /** `summaries` has a short form of each text, which is used for entries beyond `maxEntries`. */
 type RowGroup = readonly [name: string, texts: readonly string[], summaries?: readonly string[]];
 
-const maxSummaries = 3;
+/** The most entries of one kind. The JSON has all of them. */
+const [maxEntries, maxSummaries] = [3, 3];
 
-/** @param maxEntries the most entries of one kind. The JSON has all of them. */
-export function listFindingRows(result: CaseResult, maxEntries = 3): readonly FindingRow[] {
+/** @param omitted the names of the rows that the caller shows elsewhere */
+export function listFindingRows(
+  result: CaseResult,
+  omitted: readonly string[] = [],
+): readonly FindingRow[] {
   const facts = getCaseFacts(result);
   const [sides, maxSides] = [facts.sides ?? [], 2 * maxEntries];
   const cap = classifyCap(facts);
@@ -52,6 +56,7 @@ export function listFindingRows(result: CaseResult, maxEntries = 3): readonly Fi
     ["clients", facts.sdkVersions ?? []],
   ];
   const rows = groups.flatMap(([name, texts, summaries = []]) => {
+    if (omitted.includes(name)) return [];
     const named = summaries.slice(maxEntries, maxEntries + maxSummaries);
     const hidden = texts.length - maxEntries - named.length;
     const rest = [...named, ...(hidden > 0 ? [`and ${countText(hidden)} more (see --json)`] : [])];

@@ -13,6 +13,7 @@ import {
 import {
   describeLesson,
   describeSimulatedSystems,
+  listAnswerNotes,
   summarizeAnswer,
   summarizeRuns,
 } from "./run-summary.ts";
@@ -30,23 +31,22 @@ testRule("a lesson adds a serious problem that its answer omits", fromRun(descri
 ]);
 
 testRule(
-  "an answer includes changes, missed capacity targets and warnings",
-  fromRun(summarizeAnswer),
+  "the notes of an answer have its changes and missed capacity targets",
+  fromRun((run) => [summarizeAnswer(run), ...listAnswerNotes(run)].join(" | ")),
   [
     [[{}], lesson, "The sentence. The cause."],
     [[{ ...lossy, ...stale(0.1) }], { cause: "The cause." }, "2 writes lost. The cause."],
     [[lossy], { cause: "The cause.", explanation: "Why." }, "2 writes lost. Why."],
     [[lossy], subject(), "Sync was slower; 2 writes lost."],
-    [[lossy], { changes }, /^Rate: doubled. Your options apply to every case/],
-    [[lossy], { changes, controls: [] }, "Rate: doubled. 2 writes lost."],
+    [[lossy], { changes }, /\| Rate: doubled. \| Your options apply to every case/],
+    [[lossy], { changes, controls: [] }, "2 writes lost. | Rate: doubled."],
     [[lossy], capacity(true, { caseName: "A" }), "2 writes lost."],
-    [[lossy], capacity(false, { caseName: "A" }), "2 writes lost. Capacity answer: No."],
+    [[lossy], capacity(false, { caseName: "A" }), "2 writes lost. | Capacity answer: No."],
     [
       [lossy],
       capacity(true, { caseName: "A", missesTargets: true }),
-      "2 writes lost. Capacity answer: Yes.",
+      "2 writes lost. | Capacity answer: Yes.",
     ],
-    [[{ ...lossy, result: { warnings: ["idle"] } }], {}, "2 writes lost. Warning: idle"],
   ],
 );
 

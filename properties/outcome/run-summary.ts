@@ -3,7 +3,6 @@
 import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
 import { countOf } from "../../sim/parts/text/number-text.ts";
 import type { RunResult } from "../results/run-result.ts";
-import { listWarnings } from "./case-warnings.ts";
 import { isLesson } from "./expectations.ts";
 import { capitalize } from "./findings.ts";
 import { describeOutcome, formatDetail, formatHeadline, nameCapacityAnswer } from "./outcome.ts";
@@ -20,27 +19,30 @@ export function describeLesson(run: RunResult): readonly string[] | undefined {
 
 /** Returns the answer that the terminal prints above a brief scorecard. */
 export function summarizeAnswer(run: RunResult): string {
-  const { capacity, subject, explanation, cause, cases } = run;
+  const { subject, explanation, cause } = run;
   const outcome = describeOutcome(run);
   // The rows show the details of an outcome, but not a file's own answer.
   const { detail: _, ...brief } = outcome;
-  const changes = (run.changes ?? []).map(({ name, text }) => `${capitalize(name)}: ${text}.`);
-  const sentences = [
-    ...changes,
+  const sentences = describeLesson(run) ?? [
+    `${formatHeadline(subject ? outcome : brief)}.`,
+    explanation ?? cause,
+  ];
+  return sentences.filter(Boolean).join(" ");
+}
+
+/** Lists the user's changes and the lack of capacity, which qualify that answer. */
+export function listAnswerNotes(run: RunResult): readonly string[] {
+  const { capacity, controls, changes = [] } = run;
+  return [
+    ...changes.map(({ name, text }) => `${capitalize(name)}: ${text}.`),
     // The labels of a file with controls follow the values that ran.
     changes.length > 0 &&
-      !run.controls &&
+      !controls &&
       "Your options apply to every case, so a case may not match its name.",
-    ...(describeLesson(run) ?? [
-      `${formatHeadline(subject ? outcome : brief)}.`,
-      explanation ?? cause,
-    ]),
     capacity &&
       (capacity.missesTargets || !capacity.isYes) &&
       `${capitalize(nameCapacityAnswer(run))}: ${capacity.sentence}`,
-    ...listWarnings(cases).map((text) => `Warning: ${text}`),
-  ];
-  return sentences.filter(Boolean).join(" ");
+  ].filter((text) => typeof text === "string");
 }
 
 /** Returns a title. A system that every run has is the subject, and the others are compared with it. */

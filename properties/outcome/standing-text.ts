@@ -8,7 +8,7 @@ import { findAssumedLag } from "./lag-text.ts";
 export const describeNoGuarantee = (reason: string): string => `not guaranteed, because ${reason}`;
 
 /** For a limit on a lag, names the assumed settings that decide its result. */
-function describeAssumption(
+export function describeAssumption(
   { metric }: PropertyResult,
   { facts, settings }: CaseResult,
 ): string | undefined {

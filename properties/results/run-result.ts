@@ -26,6 +26,7 @@ import type { RunControl } from "./run-control.ts";
 import type { CaseInputs, RecordedInputs, RunSetup } from "./run-inputs.ts";
 import type {
   CheckDescription,
+  CheckedLimit,
   FoundAnomaly,
   SkippedCheck,
   UncheckedExpectation,
@@ -58,6 +59,8 @@ export interface PropertyResult extends CheckDescription {
   /** The number of violations, if the check counts them. */
   readonly count?: number;
   readonly anomaly?: FoundAnomaly;
+  /** Set by a limit on a metric or an outage, if the run measured it. */
+  readonly limit?: CheckedLimit;
   /** How long after its estimated deadline a built-in guarantee was first seen to hold, in µs. */
   readonly lateBy?: number;
   /** The time of the first violation, in microseconds. */

@@ -98,25 +98,24 @@ function listAnswerLines(result: RunResult): readonly string[] {
   ];
 }
 
-/** The title, the question, the report's path and the three released lines surround the result. */
 function requireShortTrueOutput({ answer, question }: Scenario, result: RunResult): void {
   const { outcome = [], result: sentences, cause = [] } = answer as Answer;
   const parts = [...outcome, ...sentences, ...cause];
   const io = memoryIo({ directory: "/" });
-  const layout = { paint: createPaint(io.out, io), width: 100, height: 99, showsPrice: true };
+  const layout = { paint: createPaint(io.out, io), width: 100, showsPrice: true };
   const shown = renderShortResult(result, {
     ...layout,
     omitsTopology: true,
-    omitsOtherCauses: true,
   });
   const lines = (renderParagraph(question, 100) + shown).split("\n");
+  const words = shown.trim().split(/\s+/).length;
   const problems = [
     renderParts(parts, result.cases).texts.length < parts.length &&
       "a part of the answer is dropped",
     result.scenario === "hot-partition" &&
       lines.filter((line) => line.includes(": throttled (")).length !== 1 &&
       "the limit is not named exactly once",
-    lines.length + 5 > 40 && `the output has ${lines.length + 5} lines`,
+    words > 500 && `the output has ${words} words`,
     lines.some(({ length }) => length > 100) && "a line is too wide",
     result.cases.some(({ facts }) => facts!.writes.checked < facts!.writes.acknowledged) &&
       "not every acknowledged write was checked",

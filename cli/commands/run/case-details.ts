@@ -45,7 +45,9 @@ function renderCase(run: RunResult, result: CaseResult, paint: Paint, width: num
   const label = getCaseLabel(run, result);
   // `trace --case` and the stored files use the name.
   const name = result.name.endsWith(label) ? result.name : `${label} (${result.name})`;
+  const setup = run.setup?.cases?.[run.cases.indexOf(result)];
   const fields = [
+    ...(setup ? [["setup", setup] as const] : []),
     ["availability", outcome.availability ? formatEntry(outcome.availability) : "not measured"],
     ["consistency", formatEntry(outcome.consistency)],
     ["data loss", formatEntry(outcome.loss)],

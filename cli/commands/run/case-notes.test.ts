@@ -40,7 +40,7 @@ test("each case has a row with the scenario's key metrics", (t) => {
 
 test("a loss is noted below the table, whatever its columns are", (t) => {
   t.deepEqual(listCaseNotes(createResult(["hot", "colder"], ["refusalsEach"])), [
-    "✖ hot: 2 writes lost",
+    ["note", "✖ hot: 2 writes lost"],
   ]);
 });
 
@@ -53,10 +53,10 @@ test("every case's outage has its cause, without a symbol, and equal causes shar
     return { ...each, facts: { writes, outage: { causes, ...period } } };
   });
   t.deepEqual(
-    listCaseNotes({ ...result, cases }).map((note) => note.replace(/\s/g, " ")),
+    listCaseNotes({ ...result, cases }).map((line) => line.join(" ").replace(/\s/g, " ")),
     [
-      "one; two: writes unavailable for 3 s: 3 s of waiting for a majority of the replicas",
-      "three: writes unavailable for 3 s: 3 s of waiting for the lock service",
+      "cause one; two: 3 s of waiting for a majority of the replicas",
+      "cause three: 3 s of waiting for the lock service",
     ],
   );
 });

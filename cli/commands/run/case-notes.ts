@@ -2,6 +2,7 @@
 
 import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
 import { examineCase } from "../../../properties/outcome/case-outcome.ts";
+import { listWarnings } from "../../../properties/outcome/case-warnings.ts";
 import {
   countFailures,
   describeOutages,
@@ -20,12 +21,15 @@ import {
 import { findEarlyStop, toneSymbols } from "../../../properties/outcome/outcome.ts";
 import { describeThrottlingCauses } from "../../../properties/outcome/throttling-text.ts";
 import { listTopologyRows } from "../../../properties/outcome/topology-text.ts";
-import { getCaseLabel, selectLeadCases } from "../../../properties/results/lead.ts";
-import { getMetrics } from "../../../properties/results/metric-aliases.ts";
+import { getCaseLabel } from "../../../properties/results/lead.ts";
+import { getMetrics, toStandardMetric } from "../../../properties/results/metric-aliases.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
+import { groupBy } from "../../../sim/parts/collections/group-by.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
+import type { LabeledLine } from "../../terminal/layout.ts";
+import { describeLateRecovery } from "./check-summary.ts";
 
-/** Notes are printed in this order. A problem is a loss, a wrong result or a stale read. */
+/** The lines of one label are in this order. A problem is a loss, a wrong result or a stale read. */
 const noteRanks = {
   severeProblem: 0,
   explainedOutage: 1,
@@ -33,25 +37,21 @@ const noteRanks = {
   failures: 3,
   limit: 4,
   assumption: 5,
-  otherOutage: 6,
-  topology: 7,
+  topology: 6,
 };
 
 /**
  * Lists each case's losses, wrong results and stale reads with their causes, the causes of its
  * outage, and the outages that the table does not show. Cases with the same finding share a line.
  */
-export function listCaseNotes(
-  result: RunResult,
-  omitsTopology = false,
-  omitsOtherCauses = false,
-): readonly string[] {
+export function listCaseNotes(result: RunResult, omitsTopology = false): readonly LabeledLine[] {
   const { cases, lead } = result;
-  const leadCase = cases[selectLeadCases(result)[0] ?? 0];
-  const notes = new Map<string, { rank: number; labels: string[] }>();
+  const hasColumn = (metric: string) =>
+    !lead?.metrics?.length || lead.metrics.map(toStandardMetric).includes(metric);
+  const notes = new Map<string, { kind: LabeledLine[0]; rank: number; labels: string[] }>();
   for (const each of cases) {
-    const add = (text: string, rank: number): void => {
-      if (!notes.has(text)) notes.set(text, { rank, labels: [] });
+    const add = (text: string, rank: number, kind: LabeledLine[0] = "note"): void => {
+      if (!notes.has(text)) notes.set(text, { kind, rank, labels: [] });
       notes.get(text)!.labels.push(getCaseLabel(result, each));
     };
     const { problems } = examineCase(each);
@@ -63,18 +63,21 @@ export function listCaseNotes(
     const limits = describeThrottlingCauses(
       facts.throttling?.map(({ hotKey: _, ...rest }) => rest),
     );
-    if (isThrottlingShown && limits) add(`throttled (${limits})`, noteRanks.limit);
+    if (isThrottlingShown && limits) add(`throttled (${limits})`, noteRanks.limit, "cause");
     // The scorecard shows every case, and a scenario that chooses its headline needs no more causes.
     const explainsCase = lead?.cases?.includes(cases.indexOf(each)) !== false || !result.subject;
     const shown = problems
       .filter(({ failure }) => !isThrottlingShown || failure !== "throttled")
-      .filter(({ tone, cause }) => tone === "bad" || (cause && explainsCase))
-      .slice(0, 2);
-    for (const isSevere of [true, false]) {
-      const texts = shown.filter(({ tone }) => (tone === "bad") === isSevere).map(formatProblem);
-      if (texts.length > 0)
-        add(texts.join(", "), isSevere ? noteRanks.severeProblem : noteRanks.mildProblem);
+      .filter(({ tone, cause }) => tone === "bad" || (cause && explainsCase));
+    for (const problem of shown) {
+      const { tone, cause, failure } = problem;
+      if (cause === undefined) continue;
+      const rank = tone === "bad" ? noteRanks.severeProblem : noteRanks.mildProblem;
+      if (failure === "failed" && hasColumn("requestsServed")) add(cause, rank);
+      else add(formatProblem(problem), rank, "cause");
     }
+    const unexplained = shown.filter(({ cause }) => cause === undefined).map(formatProblem);
+    if (unexplained.length > 0) add(unexplained.join(", "), noteRanks.severeProblem);
     for (const [kind, subject] of lagSubjects) {
       const settings = findAssumedDelay(facts, kind);
       if (settings && shown.some(({ aspect }) => aspect === "staleness"))
@@ -86,22 +89,19 @@ export function listCaseNotes(
     if (unsent && explainsCase) add(unsent, noteRanks.failures);
     const outage = findEarlyStop(each) ? undefined : describeOutages(facts);
     const explained = facts.outage ?? facts.localOutage;
-    const phases =
-      (each === leadCase || !omitsOtherCauses) && explained && describePhases(explained);
+    const phases = explained && describePhases(explained);
     const isPartial = facts.outage?.partitions || facts.outage?.isPartial;
-    if (outage && phases)
-      add(
-        // Sides and zones have outages of their own, which the cause does not cover.
+    if (outage && phases) {
+      const isShown = hasColumn("longestOutage") && facts.outage && !isPartial;
+      // Sides and zones have outages of their own, which the cause does not cover.
+      const subject =
         facts.sides || (facts.outage && facts.localOutage)
-          ? `${outage}; the outage of ${formatOutageLength(explained)} consisted of ${phases}`
-          : `${outage}: ${phases}`,
-        each === leadCase
-          ? noteRanks.explainedOutage
-          : explainsCase && isPartial
-            ? noteRanks.failures
-            : noteRanks.otherOutage,
-      );
-    else if (outage && explainsCase && isPartial) add(outage, noteRanks.failures);
+          ? `${outage}; the outage of ${formatOutageLength(explained)} consisted of `
+          : isShown
+            ? ""
+            : `${outage}: `;
+      add(subject + phases, noteRanks.explainedOutage, "cause");
+    } else if (outage && explainsCase && isPartial) add(outage, noteRanks.failures);
     const readOutage =
       lead?.metrics === undefined && !findEarlyStop(each) && describeReadOutage(facts);
     if (readOutage) add(readOutage, noteRanks.failures);
@@ -110,12 +110,31 @@ export function listCaseNotes(
   }
   return [...notes]
     .sort(([, one], [, other]) => one.rank - other.rank)
-    .map(([text, { rank, labels }]) => {
+    .map(([text, { kind, rank, labels }]) => {
       const names =
         rank === noteRanks.limit && labels.length > 2
           ? countOf(labels.length, "case")
           : [...new Set(labels)].join("; ");
       const subject = labels.length === cases.length && !result.baseline ? "all cases" : names;
-      return `${rank === noteRanks.severeProblem ? `${toneSymbols.bad} ` : ""}${subject}: ${text}`;
+      return [
+        kind,
+        `${rank === noteRanks.severeProblem ? `${toneSymbols.bad} ` : ""}${subject}: ${text}`,
+      ];
     });
+}
+
+/** Lists the warnings, and the author's notes on the cases and on the controls that were changed. */
+export function listRunNotes(result: RunResult): readonly LabeledLine[] {
+  const { cases, controls = [] } = result;
+  const caseNotes = [...groupBy(cases, ({ note }) => note ?? "")].map(([note, own]) =>
+    note && own.length < cases.length
+      ? `${own.map((each) => getCaseLabel(result, each)).join("; ")}: ${note}`
+      : note,
+  );
+  return [
+    ...listWarnings(cases).map((text) => `warning: ${text}`),
+    ...caseNotes,
+    ...controls.map((each) => each.value !== each.default && each.note),
+    describeLateRecovery(result),
+  ].flatMap((text) => (text ? [["note", text] as const] : []));
 }

@@ -1,5 +1,6 @@
 /** The table of a run with one case: its requests, outage, losses, consistency and latency. */
 
+import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
 import { isPrecise } from "../../../properties/metrics/bounds.ts";
 import { measureText } from "../../../properties/metrics/measure-text.ts";
 import {
@@ -19,7 +20,10 @@ import {
   describeReadOutage,
   describeRequests,
 } from "../../../properties/outcome/fact-text.ts";
-import { listFindingRows } from "../../../properties/outcome/finding-rows.ts";
+import {
+  describeAssumedTimeout,
+  listFindingRows,
+} from "../../../properties/outcome/finding-rows.ts";
 import { capitalize, lowerFirst } from "../../../properties/outcome/findings.ts";
 import { describeRecurrences } from "../../../properties/outcome/incidents.ts";
 import { findEarlyStop, type OutcomeEntry } from "../../../properties/outcome/outcome.ts";
@@ -29,14 +33,18 @@ import type { Measures } from "../../../properties/results/measure.ts";
 import { getMetrics } from "../../../properties/results/metric-aliases.ts";
 import type { CaseResult, RunResult } from "../../../properties/results/run-result.ts";
 import { countOf, countText, lengthText } from "../../../sim/parts/text/number-text.ts";
+import type { LabeledLine } from "../../terminal/layout.ts";
 import { type Field, labelFirst } from "../../terminal/terminal.ts";
 
-/** @param isBrief keeps only the first entry of each finding and the first latency, to save lines */
+/** These findings qualify the whole result, so they become notes. */
+const noteRows = ["timeout", "clients"];
+
+/** @param isVerbose adds the kinds of errors and the replacement of replicas */
 export function listCaseRows(
   result: RunResult,
   facts: CaseFacts,
   showsPrice: boolean,
-  isBrief = false,
+  isVerbose = false,
 ): readonly Field[] {
   const [onlyCase] = result.cases as [CaseResult];
   const metrics = getMetrics(onlyCase);
@@ -54,22 +62,27 @@ export function listCaseRows(
   // A stopped run counts its pending requests as timeouts.
   if (findEarlyStop(onlyCase)) return checkRows;
   const price = showsPrice ? metrics.onDemandCostPerMillion : undefined;
-  const scenarioMetrics = listScenarioMetrics({
+  const named = listScenarioMetrics({
     cases: [onlyCase],
     figures: result.lead?.metrics ?? result.figures,
-  }).filter((name) => !isInStandardRows(name, facts) && metrics[name] !== price);
+  });
+  const scenarioMetrics = named.filter(
+    (name) => !isInStandardRows(name, facts) && metrics[name] !== price,
+  );
+  const showsRepairs =
+    isVerbose || named.some((name) => findMetricRecord(name)?.topic === "repairs");
   // A scenario's own answer says what it simulates, but the name of a file does not.
   const needsName = result.descriptionHash !== undefined && result.subject === undefined;
   return [
     ...(needsName ? [["system", getCaseLabel(result, onlyCase)] as const] : []),
-    ...listAvailability(onlyCase, facts),
-    ...listFindingRows(onlyCase, isBrief ? 1 : undefined),
+    ...listAvailability(onlyCase, facts, isVerbose),
+    ...listFindingRows(onlyCase, showsRepairs ? noteRows : [...noteRows, "replacement"]),
     ...listStreamProgress(metrics),
     ...checkRows,
-    ...(isBrief ? [] : describeRecurrences(onlyCase)).map(
+    ...describeRecurrences(onlyCase).map(
       (text, index): Field => [index === 0 ? "incidents" : "", text],
     ),
-    ...listLatencies(metrics).slice(0, isBrief ? 1 : undefined),
+    ...listLatencies(metrics),
     ...(price
       ? [["cost", `${measureText(price)} per million requests in on-demand mode`] as const]
       : []),
@@ -79,6 +92,27 @@ export function listCaseRows(
         formatMetric(name, metrics[name]!),
       ],
     ),
+  ];
+}
+
+/** Lists the cause of the outage, and the notes below the table. */
+export function listCaseLines(result: CaseResult): readonly LabeledLine[] {
+  if (findEarlyStop(result)) return [];
+  const facts = getCaseFacts(result);
+  const { requests, outage = facts.localOutage, sdkVersions = [] } = facts;
+  const phases =
+    outage &&
+    (describePhases(outage) ?? (outage.causes && "unexplained: no replica recorded a reason"));
+  const scope = facts.localOutage && facts.outage ? "for all clients: " : "";
+  const notes = [
+    requests && describeDeniedRetries(requests),
+    requests && describeOwnWriteConflicts(requests),
+    ...describeAssumedTimeout(facts),
+    ...sdkVersions,
+  ].filter((text) => text !== undefined);
+  return [
+    ...(phases ? [["cause", scope + phases] as const] : []),
+    ...notes.map((text) => ["note", text] as const),
   ];
 }
 
@@ -97,9 +131,13 @@ export function formatEntry(entry: OutcomeEntry | undefined): string {
   return lowerFirst(entry.detail === undefined ? entry.text : `${entry.text} (${entry.detail})`);
 }
 
-function listAvailability(result: CaseResult, facts: CaseFacts): readonly Field[] {
+function listAvailability(
+  result: CaseResult,
+  facts: CaseFacts,
+  isVerbose: boolean,
+): readonly Field[] {
   const { conditionsFailed } = getMetrics(result);
-  const { requests, outage = facts.localOutage, leadership } = facts;
+  const { requests, leadership } = facts;
   if (requests === undefined) return [["requests", "none"]];
   const { failures, throttledAttempts } = requests;
   const wasThrottlingRetried =
@@ -110,25 +148,17 @@ function listAvailability(result: CaseResult, facts: CaseFacts): readonly Field[
   const conditions = conditionsFailed
     ? `; ${countOf(conditionsFailed.value, "write")} failed a condition`
     : "";
-  const retryTexts = [describeDeniedRetries(requests), describeOwnWriteConflicts(requests)].filter(
-    Boolean,
-  );
   const outages = describeOutages(facts);
   const readOutage = describeReadOutage(facts);
-  const phases =
-    outage &&
-    (describePhases(outage) ?? (outage.causes && "unexplained: no replica recorded a reason"));
   const noFailures = failures.length === 0 ? ", none failed" : "";
   const longest = standardColumns.longestWait.describe(result);
   const wait = longest ? `; longest wait ${longest.text}` : "";
   const lines: readonly (Field | false)[] = [
-    ["requests", describeRequests(requests) + noFailures + wait + retries + conditions],
-    retryTexts.length > 0 && ["retries", retryTexts.join("; ")],
-    outages !== undefined && ["outage", outages],
-    phases !== undefined && [
-      "cause",
-      facts.localOutage && facts.outage ? `for all clients: ${phases}` : phases,
+    [
+      "requests",
+      describeRequests(requests, "", isVerbose) + noFailures + wait + retries + conditions,
     ],
+    outages !== undefined && ["outage", outages],
     readOutage !== undefined && ["read outage", readOutage],
     !!leadership?.failovers && ["failovers", describeFailovers(leadership)],
   ];

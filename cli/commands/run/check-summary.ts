@@ -95,12 +95,20 @@ function listUnmeasured(result: CaseResult) {
 }
 
 /** A run that stops early leaves most checks undecided, which needs no list. */
-export function renderFailedChecks(result: RunResult, paint: Paint, width: number): string {
+export function renderFailedChecks(
+  result: RunResult,
+  paint: Paint,
+  width: number,
+  isOmitted?: (check: PropertyResult) => boolean,
+): string {
   const blocks = result.cases.flatMap((each) => {
     const unexpected = each.properties.filter(({ expected, verdict }) => verdict !== expected);
     const failed = unexpected.filter(({ verdict }) => verdict === "broken");
     const scope = describeScope(result, each);
-    return (failed.length > 0 ? failed : unexpected.slice(0, 1)).map((check) => {
+    const shown = (failed.length > 0 ? failed : unexpected.slice(0, 1)).filter(
+      (check) => !isOmitted?.(check),
+    );
+    return shown.map((check) => {
       const verdict = check.verdict === "broken" ? "broken" : "unknown";
       const label = getCheckLabel(check, result.lead);
       const checkName = getCheckName(check.name);

@@ -6,13 +6,13 @@ import { createCaseView } from "../../../reports/viewer/case-view.ts";
 import { runScenario } from "../../../scenarios/engine/run.ts";
 import { parseScenario } from "../../../scenarios/scenario-file/scenario-file.ts";
 import { plainPaint } from "./sample-result.test-helper.ts";
-import { countLines, renderShortResult } from "./short-result.ts";
+import { renderShortResult } from "./short-result.ts";
 
 const record = async (text: string, isRecorded = false) =>
   runScenario(await parseScenario(text), { seed: 1, changes: {}, mode: "fast", record: isRecorded })
     .recording;
 
-const layout = { paint: plainPaint, width: 100, height: 30, showsPrice: false };
+const layout = { paint: plainPaint, width: 100, showsPrice: false };
 const index = (name: string): string => `{name: by-${name}, partitionKey: ${name}, partitions: 1}`;
 
 test("the table of several systems has a dash for the lag and throttling that a database lacks", async (t) => {
@@ -26,7 +26,7 @@ duration: 1s`);
   t.regex(text, /throttled \(at the table's on-demand maximum of 1\sWCU\)/);
 });
 
-test("one case keeps only the first entry of each finding if all would not fit", async (t) => {
+test("one case summarizes the entries of a finding after the third", async (t) => {
   const { result } = await record(`systems: dynamodb
 table: {indexes: [${["a", "b", "c", "d"].map(index).join(", ")}]}
 topology: {timerPhases: fixed, placement: fixed}
@@ -34,11 +34,7 @@ workload: {rate: 10/s}
 duration: 1s`);
   const full = renderShortResult(result, layout);
   t.regex(full, /\); by-c:\s+max\s+[\d.]+\sms\n/);
-  // The system's row goes first.
-  const height = countLines(full) - 2;
-  const brief = renderShortResult(result, { ...layout, height });
-  t.true(countLines(brief) <= height);
-  t.regex(brief, /by-b: p50 .*;\s+by-a:\s+max .*;\s+by-d:\s+max .*;\s+by-c:\s+max /s);
+  t.regex(full, /by-b: p50 .*by-a: p50 .*by-d: p50 /s);
 });
 
 test("a fault that shows only in a GSI's lag opens the report with that lag over time", async (t) => {

@@ -8,22 +8,28 @@ import { type CaseSettings, listEffectiveSettings } from "../../options/settings
 import { workloadLines } from "../../options/workload/workload-lines.ts";
 import { formatVersion, readVersion } from "../../process/version.ts";
 import { formatWorkloadArgs } from "../../run-store/replay-command.ts";
-import {
-  type Field,
-  indented,
-  labelFirst,
-  type Paint,
-  renderFields,
-  renderParagraph,
-} from "../../terminal/terminal.ts";
+import { renderLayout } from "../../terminal/layout.ts";
+import { type Field, labelFirst, type Paint, renderFields } from "../../terminal/terminal.ts";
 import { describeExtension, describeRunChanges } from "./run-changes.ts";
 import type { RunRequest } from "./run-request.ts";
 import { findLoadEnd } from "./run-request.ts";
 import { listTableLines } from "./table-lines.ts";
 
-/** Renders the scenario's question and the user's changes. It is printed before the run starts. */
-export function renderShortHeader(request: RunRequest, paint: Paint, width: number): string {
-  const { scenario, parameters, seedFrom } = request;
+/** Renders the title and the question, which are printed before the run starts. */
+export function renderQuestion(request: RunRequest, paint: Paint, width: number): string {
+  const { scenario, parameters, seedFrom, seeds } = request;
+  const seed = `seed ${parameters.seed}${seedFrom === "given" ? "" : ` (${seedFrom})`}`;
+  const title = `${scenario.name}, ${seeds ? formatSeedRange(seeds) : seed}`;
+  return renderLayout({ title, question: scenario.question }, paint, width);
+}
+
+/** A run of many seeds takes long, so its inputs are printed before it starts. */
+export const renderShortHeader = (request: RunRequest, paint: Paint, width: number): string =>
+  `${renderQuestion(request, paint, width)}${renderLayout({ tables: [listInputs(request)] }, paint, width)}\n`;
+
+/** Lists the user's changes, table and workload, with what was assumed about them. */
+export function listInputs(request: RunRequest): readonly Field[] {
+  const { scenario, parameters } = request;
   const resolved = resolveScenario(scenario, parameters);
   // Assembling the cases of a large table is slow, and only changed settings are shown.
   const hasChanges = Object.keys(parameters.changes).length > 0;
@@ -47,7 +53,7 @@ export function renderShortHeader(request: RunRequest, paint: Paint, width: numb
   const note =
     overridden.length > 0 && resolved.cases.length > 1 ? `, instead of the cases' own values` : "";
   const { table: _, load: __, workload: ___, ...flags } = parameters;
-  const lines: readonly Field[] = [
+  return [
     ...(settings.length > 0 ? [["settings", settings.join(", ") + note] as const] : []),
     ...(parameters.mode === "check" ? [["mode", "check"] as const] : []),
     ...listInputLines(request),
@@ -55,14 +61,6 @@ export function renderShortHeader(request: RunRequest, paint: Paint, width: numb
       ({ name, text }): Field => [name, text],
     ),
   ];
-  const seed = `seed ${parameters.seed}${seedFrom === "given" ? "" : ` (${seedFrom})`}`;
-  const title = `${scenario.name}, ${request.seeds ? formatSeedRange(request.seeds) : seed}`;
-  return [
-    renderParagraph(title, width, paint.bold),
-    scenario.question === "" ? "" : renderParagraph(scenario.question, width),
-    "\n",
-    lines.length === 0 ? "" : `${indented(renderFields(lines, width - 2))}\n`,
-  ].join("");
 }
 
 const listInputLines = (request: RunRequest, { parameters, input } = request): readonly Field[] => [

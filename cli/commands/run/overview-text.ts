@@ -1,36 +1,41 @@
 /** The terminal output of `run A B C`. */
 
 import { createBriefScorecard } from "../../../properties/outcome/run-scorecard.ts";
-import { summarizeAnswer } from "../../../properties/outcome/run-summary.ts";
+import { listAnswerNotes, summarizeAnswer } from "../../../properties/outcome/run-summary.ts";
 import { getMetrics } from "../../../properties/results/metric-aliases.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
-import { formatControls } from "../../terminal/control-text.ts";
 import type { Io } from "../../terminal/io.ts";
-import { renderScorecardText } from "../../terminal/scorecard-text.ts";
-import { createPaint, getOutputWidth, indented, renderParagraph } from "../../terminal/terminal.ts";
+import { type LabeledLine, renderLayout } from "../../terminal/layout.ts";
+import { createPaint, getOutputWidth, renderParagraph } from "../../terminal/terminal.ts";
+import { listRunNotes } from "./case-notes.ts";
 import { summarizeChecks } from "./check-summary.ts";
+import { listExpectationNotes, renderExpectations } from "./expectation-table.ts";
 import { formatRequestedMetrics } from "./run-once.ts";
 import type { RunFlags } from "./run-request.ts";
 
-/** Renders a scenario's question, its setup, its answer and a row for each case. */
+/** Renders a scenario's question, its answer, a row for each case, its setup and its notes. */
 export function renderScenarioAnswer(io: Io, result: RunResult, flags: RunFlags): string {
   const [paint, width] = [createPaint(io.out, io, flags.color), getOutputWidth(io.out)];
-  const { scenario, question, setup, controls } = result;
-  return [
-    renderParagraph(question ? `${scenario}: ${question}` : scenario, width, paint.bold),
-    setup ? renderParagraph(setup.text, width, paint.dim) : "",
-    renderParagraph(summarizeAnswer(result), width),
-    renderScorecardText(createBriefScorecard(result, flags.metrics), paint, width),
-    controls ? indented(renderParagraph(formatControls(controls), width - 2, paint.dim)) : "",
-    "\n",
-  ].join("");
+  const { scenario, question, setup } = result;
+  const layout = {
+    title: question ? `${scenario}: ${question}` : scenario,
+    answer: summarizeAnswer(result),
+    tables: [renderExpectations(result, paint, width), createBriefScorecard(result, flags.metrics)],
+    lines: [
+      ...(setup?.summary ? [["setup", setup.summary] as const] : []),
+      ...listAnswerNotes(result).map((text): LabeledLine => ["note", text]),
+      ...listRunNotes(result),
+      ...listExpectationNotes(result),
+    ],
+  };
+  return `${renderLayout(layout, paint, width)}\n`;
 }
 
 /** Renders what applies to all scenarios. The tally of checks is news only if one went wrong. */
 export function renderOverviewNotes(
   io: Io,
   results: readonly RunResult[],
-  { metrics, verbose }: RunFlags,
+  { metrics, verbose, report }: RunFlags,
 ): string {
   if (results.length === 0) return "";
   const cases = results.flatMap((each) => each.cases);
@@ -39,6 +44,11 @@ export function renderOverviewNotes(
     ...formatRequestedMetrics({ cases }, missing).map((field) => field.join(": ")),
     ...(verbose || results.some((each) => each.verdict !== "holds")
       ? [summarizeChecks({ cases })]
+      : []),
+    ...(results.some(({ controls }) => controls)
+      ? [
+          `Change values ${report ? "on the page, or " : ""}with --set: \`quorate list NAME\` shows them.`,
+        ]
       : []),
   ]
     .map((text) => renderParagraph(text, getOutputWidth(io.out)))

@@ -55,18 +55,15 @@ import { renderAnswerLine } from "../plan/plan-summary.ts";
 import { addBaseline } from "./baseline.ts";
 import { renderCaseDetails } from "./case-details.ts";
 import type { RunControl } from "./case-tasks.ts";
-import { renderRunHeader, renderShortHeader } from "./header.ts";
+import { listInputs, renderQuestion, renderRunHeader } from "./header.ts";
 import { renderOutcomeLine, verdictLine } from "./outcome-lines.ts";
 import { billRun, describeUnscannedBytes, toPlanOptions } from "./run-bill.ts";
 import type { RunRequest } from "./run-request.ts";
 import { runSeedInParallel, type SeedRunResult } from "./run-seed.ts";
-import { countLines, renderShortResult } from "./short-result.ts";
+import { renderShortResult } from "./short-result.ts";
 import { shrinkForReport } from "./shrink-for-report.ts";
 import { warnAboutSize } from "./size-warning.ts";
 import { chooseFolderFor, commitRun, stageRun, storeReport } from "./store-run.ts";
-
-/** The default output fits on one screen, whose last lines are reserved for the summary. */
-const [maxLines, maxSummaryLines] = [40, 6];
 
 const largeFolderBytes = 50 * 2 ** 20;
 
@@ -90,8 +87,7 @@ export async function runOnce(io: Io, request: RunRequest, part?: OverviewPart) 
   const paint = createPaint(io.out, io, flags.color);
   const printsDetails = !flags.json && !flags.quiet;
   const width = getOutputWidth(io.out);
-  const header = renderHeader(io, request);
-  if (part === undefined) announceRun(io, request, header);
+  if (part === undefined) announceRun(io, request);
 
   const started = io.now().getTime();
   const { output, isDeterministic } = await runRequest(io, request, part);
@@ -104,17 +100,16 @@ export async function runOnce(io: Io, request: RunRequest, part?: OverviewPart) 
   const bills = isBilled(request) ? billRun(request, output.recording.cases) : undefined;
   const billed = { ...output.recording.result, ...(bills && { bill: bills }) };
   const result = flags.baseline ? await addBaseline(io, request, billed, part) : billed;
-  const advised = flags.advise && (await adviseAfterRun(request, paint, width));
+  const advised = flags.advise ? await adviseAfterRun(request, paint, width) : undefined;
   const withNames = (text: string) => applyDisplayNames(text, output.recording.cases);
-  // The command does not show a bug that a file turns on.
-  if (!flags.json && isFile(request.parameters.scenario) && !request.parameters.changes.bug)
-    for (const { name, affectedCases } of listInjectedBugs(result))
-      io.out.write(
-        `deliberate bug${printable(`${affectedCases && ` in ${affectedCases}`}: ${name}`)}\n`,
-      );
-  if (printsDetails) io.out.write(withNames(renderDetails(request, result, header, paint, width)));
-  if (bills !== undefined && !flags.json) io.out.write(renderBills(bills, paint, width));
-  if (advised && !flags.json) io.out.write(advised.text);
+  const costs = [bills && renderBills(bills, paint, width), advised?.text].flatMap(
+    (text) => text || [],
+  );
+  if (printsDetails) io.out.write(withNames(renderDetails(request, result, costs, paint, width)));
+  else if (!flags.json)
+    io.out.write(
+      [...describeBugs(request, result).map((text) => `${printable(text)}\n`), ...costs].join(""),
+    );
   const minimalRun = (folder ?? page) && shrinkForReport(io, request, billed);
   const recording = { ...output.recording, result, ...(minimalRun && { leastRun: minimalRun }) };
   if (page !== undefined) storeReport(io, page, request, { ...output, recording });
@@ -149,9 +144,9 @@ export async function runOnce(io: Io, request: RunRequest, part?: OverviewPart) 
 }
 
 /** Prints what the user should know before the run starts. */
-export function announceRun(io: Io, request: RunRequest, header = renderHeader(io, request)): void {
+export function announceRun(io: Io, request: RunRequest): void {
   const { flags } = request;
-  if (!flags.json && !flags.quiet) io.out.write(header);
+  if (!flags.json && !flags.quiet) io.out.write(renderHeader(io, request));
   else if (!flags.json) {
     if (request.seedFrom === "drawn") io.out.write(`seed ${request.parameters.seed}\n`);
     io.out.write(renderLogSummary(request.input, getOutputWidth(io.out)));
@@ -162,7 +157,7 @@ export function announceRun(io: Io, request: RunRequest, header = renderHeader(i
 }
 
 function renderHeader(io: Io, request: RunRequest): string {
-  const render = request.flags.verbose ? renderRunHeader : renderShortHeader;
+  const render = request.flags.verbose ? renderRunHeader : renderQuestion;
   return render(request, createPaint(io.out, io, request.flags.color), getOutputWidth(io.out));
 }
 
@@ -184,25 +179,51 @@ async function adviseAfterRun(request: RunRequest, paint: Paint, width: number) 
   return { advice, text: renderAdvice(advice, paint, width) };
 }
 
+/** The command does not show a bug that a file turns on. */
+function describeBugs({ parameters }: RunRequest, result: RunResult): readonly string[] {
+  if (!isFile(parameters.scenario) || parameters.changes.bug) return [];
+  return listInjectedBugs(result).map(
+    ({ name, affectedCases }) =>
+      `deliberate bug${affectedCases && ` in ${affectedCases}`}: ${name}`,
+  );
+}
+
 function renderDetails(
   request: RunRequest,
   result: RunResult,
-  header: string,
+  costs: readonly string[],
   paint: Paint,
   width: number,
 ): string {
   const { verbose } = request.flags;
-  const height = verbose
-    ? Number.POSITIVE_INFINITY
-    : maxLines - maxSummaryLines - countLines(header);
   // The on-demand price is a key metric of the user's table only if that table is on-demand.
   const showsPrice = isAboutTable(request.scenario)
     ? result.figures?.includes("onDemandCostPerMillion") === true
     : (request.parameters.load ?? request.input) !== undefined;
-  const cases = verbose ? `${renderCaseDetails(result, paint, width)}\n` : "";
-  const omitsTopology = request.scenario.isDemonstration;
-  return cases + renderShortResult(result, { paint, width, height, showsPrice, omitsTopology });
+  const answer = opensWithCapacity(result) ? renderCapacityAnswer(result, paint) : "";
+  const text =
+    answer +
+    renderShortResult(result, {
+      paint,
+      width,
+      showsPrice,
+      isVerbose: verbose,
+      omitsTopology: request.scenario.isDemonstration,
+      // The header of --verbose has the inputs.
+      tables: [verbose ? [] : listInputs(request), ...costs.map(trimBlankLines)],
+      notes: describeBugs(request, result),
+    });
+  return verbose ? `${renderCaseDetails(result, paint, width)}\n${trimBlankLines(text)}` : text;
 }
+
+/** True if the capacity answer is the answer to the scenario's question, and no check overrules it. */
+const opensWithCapacity = ({ capacity, verdict }: RunResult): boolean =>
+  capacity?.caseName === undefined && verdict === "holds";
+
+const renderCapacityAnswer = (result: RunResult, paint: Paint): string =>
+  result.capacity ? renderAnswerLine(result.capacity, paint, [], nameCapacityAnswer(result)) : "";
+
+const trimBlankLines = (text: string): string => text.replace(/^\n+|(?<=\n)\n+$/g, "");
 
 function runRequest(io: Io, request: RunRequest, control?: RunControl): Promise<SeedRunResult> {
   const { parameters: runOptions, flags } = request;
@@ -255,9 +276,7 @@ function renderSummary(
 ): string {
   const { flags, input } = request;
   const answer =
-    result.capacity === undefined
-      ? ""
-      : renderAnswerLine(result.capacity, paint, [], nameCapacityAnswer(result));
+    flags.quiet || !opensWithCapacity(result) ? renderCapacityAnswer(result, paint) : "";
   const outcome = renderOutcomeLine(result, paint);
   // Unless it answers the scenario's question, the capacity answer is a detail of the outcome.
   const isDetail = !flags.quiet && result.capacity?.caseName !== undefined;

@@ -5,10 +5,12 @@ import { createResult, plainPaint } from "./sample-result.test-helper.ts";
 import { renderShortResult } from "./short-result.ts";
 import { collapseSpaces } from "./stored-run.test-helper.ts";
 
-const render = (result: RunResult, height = 40): string =>
-  renderShortResult(result, { paint: plainPaint, width: 100, height, showsPrice: false });
+const render = (result: RunResult): string =>
+  renderShortResult(result, { paint: plainPaint, width: 100, showsPrice: false });
 
-const listLines = (text: string): readonly string[] => text.trimEnd().split("\n");
+const listLines = (text: string): readonly string[] => text.trim().split("\n");
+
+const findFault = (result: RunResult) => /^ {2}fault {2}(.*)/m.exec(render(result))?.[1];
 
 const createLossyCase = (name: string, cause: string): Partial<CaseResult> => ({
   name,
@@ -45,23 +47,16 @@ test("every failed check is shown in full, even past 40 lines", (t) => {
     );
 });
 
-test("notes are cut to fit, and the rest are counted", (t) => {
-  const names = Array.from({ length: 10 }, (_, index) => `case ${index}`);
+test("no length limit removes a note", (t) => {
+  const names = Array.from({ length: 50 }, (_, index) => `case ${index}`);
   const result = createResult(
     ...names.map((name) => createLossyCase(name, `the cause in ${name}`)),
   );
   const countNotes = (text: string): number => text.split("3 writes lost").length - 1;
   const whole = render(result);
-  t.is(countNotes(whole), 10);
+  t.is(countNotes(whole), 50);
   t.notRegex(whole, /more/);
-
-  const height = listLines(whole).length - 4;
-  const short = render(result, height);
-  t.is(listLines(short).length, height);
-  // The count of the hidden notes takes a line, too.
-  t.is(countNotes(short), 5);
-  t.regex(short, /… and 5 more/);
-  for (const name of names) t.regex(short, new RegExp(`^✖ ${name}\\b`, "m"));
+  for (const name of names) t.regex(whole, new RegExp(`^✖ ${name}\\b`, "m"));
 });
 
 test("control characters in a user's text do not reach the terminal", (t) => {
@@ -86,17 +81,15 @@ test("control characters in a user's text do not reach the terminal", (t) => {
 
 test("a few faults are listed, and more are counted", (t) => {
   const describeFaults = (...cases: readonly (readonly number[])[]) =>
-    listLines(
-      render(createResult(...cases.map((seconds) => ({ faults: seconds.map(createCrash) })))),
-    )[0];
+    findFault(createResult(...cases.map((seconds) => ({ faults: seconds.map(createCrash) }))));
   t.is(describeFaults([1]), "From 1 s to 2 s, storage-a was down.");
   t.is(describeFaults([1, 3, 5, 7]), "The run has 4 crashes.");
-  t.regex(describeFaults([1, 3, 5, 7], [1])!, /4 crashes.*differ between the cases/);
+  t.regex(describeFaults([1, 3, 5, 7], [1])!, /4 crashes.*Other cases: --verbose/);
 });
 
 test("faults that had no effect are distinguished from injected ones", (t) => {
   const writes = { writesAttempted: 1, writesAcknowledged: 1, writesReadBack: 1 };
   const evidence = { faults: 3, requestsServed: 1, ...writes, skipped: [] };
   const result = createResult({ faults: [1, 3, 5, 7].map(createCrash), evidence });
-  t.is(listLines(render(result))[0], "The run has 4 crashes. Of these, 3 took effect.");
+  t.is(findFault(result), "The run has 4 crashes. Of these, 3 took effect.");
 });

@@ -1,104 +1,101 @@
-/** The default output of a run: its faults, one table, the explanation and one line about the checks. */
+/** The output of a run below its question, up to the tally of its checks. */
 
 import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
-import { listWarnings } from "../../../properties/outcome/case-warnings.ts";
 import { capitalize } from "../../../properties/outcome/findings.ts";
 import { createRunScorecard } from "../../../properties/outcome/run-scorecard.ts";
 import { getCaseLabel } from "../../../properties/results/lead.ts";
 import type { CaseResult, FaultBand, RunResult } from "../../../properties/results/run-result.ts";
 import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
+import { groupBy } from "../../../sim/parts/collections/group-by.ts";
 import { countOf, lengthText } from "../../../sim/parts/text/number-text.ts";
-import { renderScorecardText } from "../../terminal/scorecard-text.ts";
-import {
-  type Field,
-  indented,
-  type Paint,
-  renderFields,
-  renderParagraph,
-} from "../../terminal/terminal.ts";
-import { listCaseNotes } from "./case-notes.ts";
-import { listCaseRows } from "./case-rows.ts";
-import { describeLateRecovery, renderFailedChecks, summarizeChecks } from "./check-summary.ts";
+import { type LabeledLine, type ResultTable, renderLayout } from "../../terminal/layout.ts";
+import type { Paint } from "../../terminal/terminal.ts";
+import { listCaseNotes, listRunNotes } from "./case-notes.ts";
+import { listCaseLines, listCaseRows } from "./case-rows.ts";
+import { renderFailedChecks, summarizeChecks } from "./check-summary.ts";
+import { isExplainedByRow, listExpectationNotes, renderExpectations } from "./expectation-table.ts";
 
 export interface ShortLayout {
   readonly paint: Paint;
   readonly width: number;
-  /** The maximum number of lines. Failed checks are always shown and do not count toward it. */
-  readonly height: number;
-  /** Explains only the main case's outage. By default, the others fill the remaining lines. */
-  readonly omitsOtherCauses?: boolean;
+  readonly isVerbose?: boolean | undefined;
+  /** These follow the table of results, such as the run's inputs and its bill. */
+  readonly tables?: readonly ResultTable[];
+  readonly notes?: readonly string[];
   /** Whether the on-demand price applies to the run's table. */
   readonly showsPrice: boolean;
   /** The answer of a demonstration describes its voters and joins itself. */
   readonly omitsTopology?: boolean | undefined;
 }
 
-export const countLines = (text: string): number => text.split("\n").length - 1;
-
 export function renderShortResult(result: RunResult, layout: ShortLayout): string {
-  const { paint, width, height, showsPrice } = layout;
-  const { cases } = result;
-  const warnings = listWarnings(cases);
-  const opening = [
-    ...describeFaults(result).map((text) => renderParagraph(text, width)),
-    ...warnings.map((text) => renderParagraph(`warning: ${text}`, width, paint.verdict.unknown)),
-  ].join("");
-  const checks = [describeLateRecovery(result), summarizeChecks(result)]
-    .map((text) => (text ? renderParagraph(text, width) : ""))
-    .join("");
-  const failedChecks = renderFailedChecks(result, paint, width);
-  const explanation = result.explanation ? renderParagraph(result.explanation, width) : "";
-  const joinBlocks = (table: string, notes: string): string =>
-    [opening, table, indented(notes), explanation, failedChecks, checks]
-      .filter((block) => block !== "")
-      .join("\n");
-  const fits = (text: string): boolean => countLines(text) - countLines(failedChecks) <= height;
-  if (cases.length === 1 && !result.baseline) {
-    const facts = getCaseFacts(cases[0]!);
-    const render = (rows: readonly Field[]): string =>
-      joinBlocks(indented(renderFields(rows, width - 2)), "");
-    const rows = listCaseRows(result, facts, showsPrice);
-    // A finding matters more than the name of the system, which the user chose.
-    const full = [rows, rows.filter(([name]) => name !== "system")].map(render).find(fits);
-    return full ?? render(listCaseRows(result, facts, showsPrice, true));
-  }
-  const scorecard = createRunScorecard(result);
-  const table = renderScorecardText(scorecard, paint, width);
-  const notes = [
-    ...listCaseNotes(result, layout.omitsTopology, layout.omitsOtherCauses),
-    ...scorecard.notes,
-  ];
-  for (let count = notes.length; ; count -= 1) {
-    const hidden = notes.length - count;
-    const texts = [
-      ...notes.slice(0, count),
-      ...(hidden > 0 ? [`… and ${countOf(hidden, "more finding")}`] : []),
-    ];
-    const text = joinBlocks(table, texts.map((each) => renderParagraph(each, width - 2)).join(""));
-    if (count === 0 || fits(text)) return text;
-  }
+  const { paint, width, showsPrice, isVerbose = false, tables = [], notes = [] } = layout;
+  const first = result.cases[0]!;
+  const scorecard =
+    result.cases.length > 1 || result.baseline ? createRunScorecard(result) : undefined;
+  const expectations = renderExpectations(result, paint, width);
+  const parts = {
+    answer: result.explanation,
+    tables: [
+      expectations,
+      renderFailedChecks(
+        result,
+        paint,
+        width,
+        expectations && !isVerbose ? isExplainedByRow : undefined,
+      ),
+      scorecard ?? listCaseRows(result, getCaseFacts(first), showsPrice, isVerbose),
+      ...tables,
+    ],
+    lines: [
+      ...describeFaults(result, isVerbose).map((text): LabeledLine => ["fault", text]),
+      ...listRunNotes(result),
+      ...(scorecard ? listCaseNotes(result, layout.omitsTopology) : listCaseLines(first)),
+      ...[...(scorecard?.notes ?? []), ...notes].map((text): LabeledLine => ["note", text]),
+      ...listExpectationNotes(result),
+    ],
+    hints: [summarizeChecks(result)],
+  };
+  return renderLayout(parts, paint, width);
 }
 
 /** More faults than this are only counted. */
 const maxListedFaults = 3;
 
-/** Describes the faults that all cases share. If they differ, the case names describe them. */
-function describeFaults(result: RunResult): readonly string[] {
+/** Describes the faults that all cases share. If they differ, one case serves as the example. */
+function describeFaults(result: RunResult, isVerbose: boolean): readonly string[] {
   const { cases } = result;
-  const [text, ...others] = new Set(cases.map(({ faults }) => describeSchedule(faults)));
-  if (others.length === 0) return text ? [text + describeEffectiveFaults(cases)] : [];
-  const max = Math.max(...cases.map(({ faults }) => faults.length));
-  const schedules = new Set(
-    cases.map(({ faults }) => faults.map((each) => `${each.name} ${describeTimes(each)}`).join()),
+  const exact = groupBy(cases, ({ faults }) => describeSchedule(faults));
+  const groups =
+    exact.size === 1 || isVerbose ? exact : groupBy(cases, ({ faults }) => describeByRole(faults));
+  if (groups.size > 1 && !isVerbose && differOnlyBySystem(cases))
+    return [...groups.keys()].slice(0, 1);
+  const lines = [...groups]
+    .filter(([text]) => text !== "")
+    .map(([text, own]) =>
+      groups.size === 1
+        ? text + describeEffectiveFaults(cases)
+        : `${own.map((each) => getCaseLabel(result, each)).join("; ")}: ${text}`,
+    );
+  return lines.length > 1 && !isVerbose ? [`${lines[0]} Other cases: --verbose`] : lines;
+}
+
+/** A role, such as the leader, can be on a different machine in each case. */
+const describeByRole = (faults: readonly FaultBand[]): string =>
+  describeSchedule(
+    faults.map((each) => ({
+      ...each,
+      summary: each.summary?.replace(` (${each.about})`, "") ?? each.name,
+    })),
   );
-  // Even cases with one timeline can differ, because a supervisor can end a kill early.
-  const main = cases.find(({ faults }) => faults.length === max)!;
-  const label = `the case "${getCaseLabel(result, main)}"`;
-  const scope =
-    schedules.size === 1
-      ? `Machines are named as in ${label}`
-      : `This is ${label}. The faults differ between the cases`;
-  return [`${describeSchedule(main.faults)} (${scope}.)`];
+
+/** Databases describe one timeline in their own terms, such as "leader" and "primary". */
+function differOnlyBySystem(cases: readonly CaseResult[]): boolean {
+  const count = (getKey: (each: CaseResult) => string) => new Set(cases.map(getKey)).size;
+  return (
+    count(({ faults }) => faults.map((each) => each.name + describeTimes(each)).join()) === 1 &&
+    count(({ system, faults }) => system + describeByRole(faults)) === count(({ system }) => system)
+  );
 }
 
 /** The count of injected faults omits some, such as a torn write on a machine that never crashes. */

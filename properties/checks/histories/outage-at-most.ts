@@ -17,7 +17,12 @@ import {
 import { lengthText } from "../../../sim/parts/text/number-text.ts";
 import { defineHistoryCheck, type Finding, type HistoryCheck } from "../../contracts/property.ts";
 import { describePlaces } from "../../facts/place-names.ts";
-import { checkMetric, keepClientsRunning, withBounds } from "../../metrics/bounds.ts";
+import {
+  checkMetric,
+  formatMeasured,
+  keepClientsRunning,
+  withBounds,
+} from "../../metrics/bounds.ts";
 import { listOutages, namePlaces } from "../../metrics/outage-list.ts";
 
 /** "any-partition" also counts an outage of one table partition, or of one zone's clients. */
@@ -65,15 +70,26 @@ export function checkOutage(
   const side = hasMinority ? " outside the minority side" : "";
   const location = `${places ? ` in ${describePlaces(places)}` : ""}, starting at ${toSeconds(at)} s`;
   const doubt = outages.lower <= limit ? explainUpperBound(history, outages, limit) : undefined;
+  const measure = withBounds({ value: outages.lower, unit: "µs" }, outages);
+  const format = (length: number) => formatRoundedDuration(length, limit);
   const finding = checkMetric(
     "longestOutage",
-    withBounds({ value: outages.lower, unit: "µs" }, outages),
+    measure,
     { atMost: limit },
-    (length) => formatRoundedDuration(length, limit),
+    format,
     (length) => `the longest write outage${side} was ${length}${doubt ? "" : location}`,
     () => doubt,
   );
-  return { ...finding, checked, ...(finding.verdict === "broken" && { at }) };
+  return {
+    ...finding,
+    checked,
+    limit: {
+      subject: `write outage${side}${start === 0 ? "" : ` after ${lengthText(start)}`}`,
+      range: `at most ${format(limit)}`,
+      measured: formatMeasured(measure, finding.verdict, format),
+    },
+    ...(finding.verdict === "broken" && { at }),
+  };
 }
 
 /** The upper bound can come from another time and other clients than the lower one. */

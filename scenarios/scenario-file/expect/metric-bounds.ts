@@ -9,6 +9,7 @@ import {
 import {
   checkMetric,
   explainLatencyBounds,
+  formatMeasured,
   getBounds,
 } from "../../../properties/metrics/bounds.ts";
 import { measureText } from "../../../properties/metrics/measure-text.ts";
@@ -127,11 +128,12 @@ export function readMetricBounds(
         return { verdict: "unknown", checked: 0, reason: `${key} has no value: ${cause}` };
       }
       const measured = toBaseUnit(measure);
-      const format = createFormatter(getBounds(measured).lower, [atLeast, atMost], measured.unit);
+      const largest = Math.max(getBounds(measured).lower, max ? atMost : atLeast);
+      const format = createFormatter(largest, [atLeast, atMost], measured.unit);
       // Converting units can cause a rounding error.
       const limit = { atLeast: atLeast * (1 - 1e-12), atMost: atMost * (1 + 1e-12) };
       const expected = describeRange(format(atLeast), format(atMost));
-      return checkMetric(
+      const finding = checkMetric(
         name,
         measured,
         limit,
@@ -142,6 +144,16 @@ export function readMetricBounds(
             ? explainLatencyBounds(key, (other) => selectMetrics(metrics, [other])[other])
             : undefined,
       );
+      const formatAlone = (value: number) =>
+        createFormatter(value, [atLeast, atMost], measured.unit)(value);
+      return {
+        ...finding,
+        limit: {
+          subject: label,
+          range: describeRange(formatAlone(atLeast), formatAlone(atMost)),
+          measured: formatMeasured(measured, finding.verdict, formatAlone),
+        },
+      };
     },
   });
   return {
@@ -178,11 +190,11 @@ function readRatio(
   return { ...check, label };
 }
 
-/** Formats numbers in one unit, with enough digits to tell each from the limits and from 100 %. */
-function createFormatter(measured: number, limits: readonly number[], unit: string) {
+/** Formats numbers in the unit of `largest`, with enough digits to tell each from the limits and 100 %. */
+function createFormatter(largest: number, limits: readonly number[], unit: string) {
   const isShare = unit.startsWith("share");
   if (!isShare && unit !== "µs") return (value: number) => measureText({ value, unit });
-  const isBrief = Math.max(measured, ...limits.filter(Number.isFinite)) < 1e6;
+  const isBrief = largest < 1e6;
   const [scale, symbol] = isShare ? [0.01, "%"] : isBrief ? [1e3, "ms"] : [1e6, "s"];
   const convert = (value: number): number => Number((value / scale).toPrecision(12));
   const marks = [...limits.map(convert), ...(isShare ? [100] : [])];

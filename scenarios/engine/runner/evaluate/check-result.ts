@@ -40,6 +40,7 @@ export function toPropertyResult(
     ...(check.upperLimit !== undefined && notGuaranteed && { upperLimit: check.upperLimit }),
     ...(count !== undefined && { count }),
     ...(anomaly !== undefined && { anomaly }),
+    ...(finding.limit && { limit: finding.limit }),
     ...(finding.lateBy !== undefined && { lateBy: finding.lateBy }),
     ...(finding.isIncomplete && { isIncomplete: true }),
   };

@@ -73,9 +73,10 @@ test.serial("the README's scorecard shows the result of its command", async (t) 
 test.serial("the README's fault matrix shows the result of its command", async (t) => {
   const path = "docs/fault-matrix.svg";
   const { matrix } = JSON.parse((await runPictureCommand(t, path, "--json")).out);
-  const { brief: grid } = createMatrixScorecards(matrix);
+  const { brief: grid, main } = createMatrixScorecards(matrix);
   const shown = {
     ...grid,
+    notes: main.notes,
     headline: `${matrix.outcome.label}.`,
   };
   checkPicture(t, path, drawScorecardFile("Which faults does this deployment survive?", shown));

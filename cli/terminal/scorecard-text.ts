@@ -25,31 +25,28 @@ const narrowWidths = [
 ] as const;
 /** Names wrap to leave this much room for the other columns. */
 const reservedWidth = 52;
+/** The minimum width of names that wrap before the cells do. */
+const phraseWidth = 27;
 
 /**
  * Renders the columns that fit. If some do not, those with one value for all rows become a line
  * below the table, and any others that have a problem become a second table.
  */
 export function renderScorecardText(
-  { subject, columns, rows }: Scorecard,
+  { subject, columns, rows, keyColumns = 0, wrapsNames }: Scorecard,
   paint: Paint,
   width: number,
-  isGrid = false,
 ): string {
-  // The cells of a grid are sentences, so its columns share the width evenly.
-  const share = isGrid
-    ? Math.max(cellWidth, Math.floor(width / (columns.length + 1)) - 3)
-    : undefined;
   const measureNames = (max = Infinity) =>
     measureColumn(
       subject,
       rows.map(({ name }) => name),
-      share ?? Math.min(max, Math.max(cellWidth, width - reservedWidth)),
+      Math.min(max, Math.max(cellWidth, width - reservedWidth)),
     );
-  let names = measureNames();
+  let names = measureNames(wrapsNames ? phraseWidth : Infinity);
   const all = columns.map((heading, index) => {
     const texts = rows.map(({ cells }) => formatCell(cells[index]));
-    return { index, texts, ...measureColumn(heading, texts, share ?? cellWidth) };
+    return { index, texts, ...measureColumn(heading, texts, cellWidth) };
   });
   // The symbols take two characters, and the last column needs no padding.
   const getSpare = (chosen: typeof all, first = names) =>
@@ -57,7 +54,7 @@ export function renderScorecardText(
   const uniform =
     getSpare(all) >= 0 || rows.length < 2
       ? []
-      : all.filter(({ texts }) => new Set(texts).size === 1);
+      : all.slice(keyColumns).filter(({ texts }) => new Set(texts).size === 1);
   const hasProblem = ({ index }: (typeof all)[number]) =>
     rows.some(({ cells }) => isProblem(cells[index]));
   const varied = all.filter((each) => !uniform.includes(each));
@@ -66,14 +63,14 @@ export function renderScorecardText(
   // Related columns are neighbors, so no problem overtakes another.
   for (const column of varied) {
     const fits = omitted.length === 0 && getSpare([...shown, column]) >= 0;
-    if (fits || shown.length === 0) shown.push(column);
+    if (fits || shown.length <= keyColumns) shown.push(column);
     else if (hasProblem(column)) omitted.push(column);
   }
   // Every problem may still fit if cells wrap earlier, and columns of good results give way.
   const isGood = ({ index }: (typeof all)[number]) =>
     rows.some(({ cells }) => cells[index]?.tone === "good");
   for (const [maxCell, maxName] of narrowWidths) {
-    if (omitted.length === 0 || isGrid) break;
+    if (omitted.length === 0) break;
     const narrow = varied
       .filter((each) => hasProblem(each) || (shown.includes(each) && !isGood(each)))
       .map((each) => ({ ...each, ...measureColumn(each.heading, each.texts, maxCell) }));
@@ -82,7 +79,7 @@ export function renderScorecardText(
   }
   const sized = [names, ...shown];
   for (const goal of ["cells", "twoLines", "oneLine"] as const)
-    for (const each of sized)
+    for (const each of wrapsNames ? [...shown, names] : sized)
       each.width += Math.max(0, Math.min(getSpare(shown), each[goal] - each.width));
   const render = (cells: readonly Cell[]) =>
     indented(
@@ -98,19 +95,22 @@ export function renderScorecardText(
       ? `\n${renderParagraph(`${group.name}: ${group.answer}`, width, paint.bold)}`
       : "";
     if (absence) return heading + indented(renderParagraph(`${name}: ${absence}`, width - 2));
-    return heading + getSymbol(row) + render([{ text: name }, ...values]).slice(1);
+    const text = wrapsNames ? wrapWithIndent(name, names.width) : name;
+    return heading + getSymbol(row) + render([{ text }, ...values]).slice(1);
   });
   const note =
     uniform.length > 0 &&
     `In every row: ${uniform.map(({ heading, texts }) => `${heading} ${texts[0]}`).join("; ")}.`;
+  const repeated = [...all.slice(0, keyColumns), ...omitted];
   const rest = {
     subject,
-    columns: omitted.map(({ index }) => columns[index]!),
+    keyColumns,
+    columns: repeated.map(({ index }) => columns[index]!),
     rows: rows
       .filter(({ absence }) => !absence)
       .map(({ name, cells }) => ({
         name,
-        cells: omitted.map(({ index }) => cells[index]),
+        cells: repeated.map(({ index }) => cells[index]),
         isMarked: false,
       })),
     notes: [],
@@ -119,13 +119,23 @@ export function renderScorecardText(
     render(sized.map(({ heading }) => ({ text: heading, paint: paint.dim }))),
     ...lines,
     note ? indented(renderParagraph(note, width - 2)) : "",
-    omitted.length > 0 ? `\n${renderScorecardText(rest, paint, width, isGrid)}` : "",
+    omitted.length > 0 ? `\n${renderScorecardText(rest, paint, width)}` : "",
   ].join("");
 }
 
-/** Keeps "worst" with its figure where a long cell wraps. */
+/** Indents the later lines of a name, so that they do not look like rows. */
+function wrapWithIndent(name: string, width: number): readonly string[] {
+  const lines: string[] = [];
+  for (const word of splitWords(name)) {
+    if (lines.length === 0) lines.push(word);
+    else if (`${lines.at(-1)} ${word}`.length <= width - 2) lines.push(`${lines.pop()} ${word}`);
+    else lines.push(word.length <= width - 4 ? blank + blank + word : word);
+  }
+  return lines;
+}
+
 const formatCell = (cell: ScorecardCell | undefined): string =>
-  (cell?.brief ?? lowerFirst(cell?.text ?? "–")).replaceAll(/\u00a0|(?<=, worst) (?=\d)/g, blank);
+  (cell?.brief ?? lowerFirst(cell?.text ?? "–")).replaceAll("\u00a0", blank);
 
 const paintCell = (cell: ScorecardCell | undefined, paint: Paint): Cell => ({
   text: formatCell(cell),

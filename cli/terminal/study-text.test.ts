@@ -11,7 +11,8 @@ import type {
 import { StudyCollector } from "../../properties/study/collector.ts";
 import { toSampleMeasure, unknownCapacityName } from "../../properties/study/findings.ts";
 import { formatRunsCsv } from "../../reports/study/runs-csv.ts";
-import { renderStudy, renderStudyOutcome } from "./study-text.ts";
+import { renderLayout } from "./layout.ts";
+import { createStudyLayout, renderStudyOutcome } from "./study-text.ts";
 import { createPaint } from "./terminal.ts";
 
 type Fields = Partial<CaseSample>;
@@ -37,16 +38,19 @@ function collect(runs: readonly RunSample[], vary?: Variation): Study {
   return collector.finish();
 }
 
-function render(study: Study, maxLines?: number, verbose = false): string {
+function render(study: Study, verbose = false): string {
   const paint = createPaint({ isTerminal: false }, { environment: {} });
   const formatReplay = (_: unknown, seed: number) => `run --seed ${seed}`;
   return (
-    renderStudy(study, { paint, width: 100, formatReplay, maxLines, verbose }) +
-    renderStudyOutcome(study, paint)
+    renderLayout(
+      createStudyLayout(study, { paint, width: 100, formatReplay, verbose }),
+      paint,
+      100,
+    ) + renderStudyOutcome(study, paint, true)
   );
 }
 
-const renderVerbose = (study: Study): string => render(study, undefined, true);
+const renderVerbose = (study: Study): string => render(study, true);
 
 const latency = (value: number): Fields => ({
   metrics: { writeLatencyP99: { value, unit: "ms" } },
@@ -105,14 +109,14 @@ test("an unfinished outage makes the statistics above it lower bounds", (t) => {
       ),
     );
   t.regex(renderWith(4), /b +4 s +at least 6 s +5\n.*b +at least 4 s +uncertain/s);
-  t.regex(renderWith(1), /b +median 4 s, worst at least 6 s/);
+  t.regex(renderWith(1), /b +4 s to 5 s +at least 6 s/);
   t.regex(renderWith(1), /5 of 5 seeds \(worst: at least 6 s\)/);
 });
 
 test("a pause that is only latency is no outage", (t) => {
   t.deepEqual(collect(createRuns(3, () => outage(0.004))).leadMetrics, []);
   const runs = createRuns(3, (seed) => outage(seed === 2 ? 2 : 0.004));
-  t.regex(render(collect(runs)), / a +median none seen, worst 2 s\n/);
+  t.regex(render(collect(runs)), / a +none seen +2 s\n/);
 });
 
 test("a missing metric is not 0, unless the system omits it while it is 0", (t) => {
@@ -182,15 +186,18 @@ test("the headline states an effect only if the paired runs confirm it", (t) => 
   );
 });
 
-test("little space keeps all rows of the first metric and each case's answer", (t) => {
+test("a case whose values behave alike takes one row, and each case has its answer", (t) => {
   const study = collectValues(["2", "20", "60"], (v, seed) => [
     { ...latency(seed), expectation: "holds" },
     { case: "b", ...latency(Number(v) + seed), expectation: v === "60" ? "broken" : "holds" },
   ]);
-  const text = render(study, 12);
-  t.is(text.match(/^ {2}[ab], /gm)?.length, 6);
-  t.regex(text, /a: met on the \d+ seeds? that ran with v = 2, 20, 60\s+b: .* 2, 20, but not 60/);
-  t.regex(render(study, 10), /b, v=2 .*\n +b, v=60 /);
+  const text = render(study);
+  t.regex(text, /^ {2}a +2, 20, 60 +2 ms +3 ms$/m);
+  t.regex(
+    text,
+    /a: met on the \d+ seeds? that ran with v = 2, 20, 60\s+note +expect: b: .* 2, 20, but not 60/,
+  );
+  t.regex(text, /b +2 .*\n +b +20 .*\n +b +60 /);
 });
 
 test("the worst seed of a missed minimum has the lowest value", (t) => {
@@ -284,7 +291,7 @@ test("a cost that depends on the values is shown, and a repeated metric is not",
       },
     })),
   );
-  t.regex(text, /first month cost\n +v=20 .*\$20/);
+  t.regex(text, /first month cost\n +20 .*\$20/);
   t.notRegex(text, /served within/);
 });
 
@@ -309,7 +316,7 @@ test("95% intervals cover a known mean in 90% to 99% of 200 trials", (t) => {
   }
 });
 
-test("a large grid and many scenarios keep to 26 lines of 100 columns", (t) => {
+test("a large grid and many scenarios keep to 600 words and 100 columns", (t) => {
   const levels = ["1", "2", "3", "4", "5", "6"];
   const vary = { "workload.rate": levels, "faults.0.for": levels };
   const runs = levels.flatMap((one) =>
@@ -336,7 +343,7 @@ test("a large grid and many scenarios keep to 26 lines of 100 columns", (t) => {
     const text = render(study);
     const lines = text.trimEnd().split("\n");
     t.true(
-      lines.length <= 26 &&
+      text.split(/\s+/).length <= 600 &&
         lines.every((line) => line.length <= 100 || line.startsWith("outcome: ")),
       text,
     );

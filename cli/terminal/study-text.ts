@@ -1,4 +1,4 @@
-/** The terminal text of a study. With its outcome, it takes at most 26 lines of 100 columns. */
+/** The terminal text of a study. */
 
 import {
   formatMetric,
@@ -7,13 +7,10 @@ import {
 } from "../../properties/metrics/metric-labels.ts";
 import { toneColors } from "../../properties/outcome/outcome.ts";
 import type { FormatReplay, Study, StudyPoint } from "../../properties/results/study-result.ts";
+import { createBriefScorecard } from "../../properties/study/brief-scorecard.ts";
 import { withServedLatencies } from "../../properties/study/served-latencies.ts";
-import { sortByWorst, toneOrder } from "../../properties/study/study-outcome.ts";
-import {
-  createStudyScorecard,
-  formatRowName,
-  listAnswerMetrics,
-} from "../../properties/study/study-scorecard.ts";
+import { abbreviateDetail, sortByWorst, toneOrder } from "../../properties/study/study-outcome.ts";
+import { formatRowName, listAnswerMetrics } from "../../properties/study/study-scorecard.ts";
 import {
   describeAnswer,
   describeAssumedDelay,
@@ -24,9 +21,10 @@ import {
   omitRepeatedMetrics,
 } from "../../properties/study/study-wording.ts";
 import { countOf } from "../../sim/parts/text/number-text.ts";
+import type { LabeledLine, ResultLayout } from "./layout.ts";
 import { printable } from "./printable.ts";
 import { renderScorecardText } from "./scorecard-text.ts";
-import { labelFirst, type Paint, renderFields, renderParagraph } from "./terminal.ts";
+import type { Paint } from "./terminal.ts";
 
 interface StudyTextOptions {
   readonly paint: Paint;
@@ -36,81 +34,69 @@ interface StudyTextOptions {
   readonly metrics?: readonly string[] | undefined;
   /** Shows all points, and the statistics of all lead metrics. */
   readonly verbose?: boolean | undefined;
-  /** The available lines, without those of the outcome. */
-  readonly maxLines?: number | undefined;
 }
 
-/** The line is not wrapped, so that a script can select it by its prefix. */
-export function renderStudyOutcome({ outcome }: Pick<Study, "outcome">, paint: Paint): string {
-  const text = printable(formatStudyOutcome(outcome));
-  return `outcome: ${paint.verdict[toneColors[outcome.tone]](paint.bold(text))}\n`;
+/**
+ * The line is not wrapped, so that a script can select it by its prefix.
+ *
+ * @param isAlone adds the detail, which is otherwise a note below the table
+ */
+export function renderStudyOutcome(
+  { outcome }: Pick<Study, "outcome">,
+  paint: Paint,
+  isAlone = false,
+): string {
+  const { tone, label } = outcome;
+  const text = printable(formatStudyOutcome(isAlone ? outcome : { tone, label }));
+  return `outcome: ${paint.verdict[toneColors[tone]](paint.bold(text))}\n`;
 }
 
-/** Renders the scorecard, the result of `expect` and the command that replays the worst run. */
-export function renderStudy(data: Study, options: StudyTextOptions): string {
+/** `--verbose` lifts both limits. */
+const maxPoints = 16;
+const maxListedValues = 6;
+
+/** Returns the tables, the notes and the command that replays the worst run. */
+export function createStudyLayout(data: Study, options: StudyTextOptions) {
   const study = withServedLatencies(data);
-  const { paint, width, formatReplay, verbose, maxLines } = options;
+  const { width, formatReplay, verbose } = options;
   const { points, worst } = study;
-  const assumed = describeAssumedDelay(study);
-  const hasSeeds = points.some(({ runs }) => runs > 1);
-  const title = hasSeeds ? "worst seed" : "full report";
-  const footer =
-    (study.warnings ?? [])
-      .map((text) => renderParagraph(`warning: ${text}`, width, paint.verdict.unknown))
-      .join("") +
-    (assumed ? `delay: ${assumed}\n` : "") +
-    renderAnswer(study, width, verbose ? Infinity : 12) +
-    (worst ? `${title}: ${printable(formatReplay(points[worst.point]!, worst.seed))}\n` : "");
   const metrics = (options.metrics ?? omitRepeatedMetrics(study.leadMetrics, points)).filter(
     (name) => points.some((point) => point.metrics[name]),
   );
-  const statistics = (verbose || options.metrics ? metrics : [])
-    .map((name) => renderStatistics(study, name, options))
-    .join("");
-  const ranked = rankPoints(study, metrics[0] ?? "");
+  const statistics = (verbose || options.metrics ? metrics : []).flatMap((name) =>
+    renderStatistics(study, name, options),
+  );
   // A median and a worst value take about 20 columns, and so does a name.
   const limit = Math.max(1, Math.floor(width / 22) - 1);
   const columns = (options.metrics ? metrics : listAnswerMetrics(study)).slice(0, limit);
-  const total = maxLines ?? 26 - countLines(renderStudyOutcome(study, paint), width);
-  const room = total - countLines(footer, width);
-  const renderTable = (count: number, maxColumns = Infinity) => {
-    const kept = new Set(ranked.slice(0, count));
-    const shown = points.filter((each) => kept.has(each));
-    const scorecard = createStudyScorecard(study, shown, columns);
-    if (scorecard.columns.length === 0) return "";
-    const headings = scorecard.columns.slice(0, maxColumns);
-    const omitted = [
-      count < points.length && countOf(points.length - count, "case"),
-      maxColumns < scorecard.columns.length &&
-        countOf(scorecard.columns.length - maxColumns, "column"),
-    ].filter(Boolean);
-    const note =
-      omitted.length > 0 ? `Not shown: ${omitted.join(" and ")}. --verbose shows all.` : "";
-    return `${renderScorecardText({ ...scorecard, columns: headings }, paint, width)}${note && renderParagraph(note, width, paint.dim)}\n`;
-  };
-  const fits = (text: string) => verbose || text.split("\n").length - 1 <= room;
-  // Fewer columns wrap less, which leaves room for more rows.
-  let count = verbose ? points.length : Math.max(2, Math.min(room, points.length));
-  let table = renderTable(count);
-  for (; !fits(table) && count >= 2; count--) {
-    table = renderTable(count, limit);
-    if (!fits(table) && limit > 2) table = renderTable(count, 2);
-  }
-  return table + statistics + footer;
+  const kept = new Set(verbose ? points : rankPoints(study, metrics[0] ?? "").slice(0, maxPoints));
+  const scorecard = createBriefScorecard(
+    study,
+    points.filter((each) => kept.has(each)),
+    columns,
+  );
+  const detail = verbose ? study.outcome.detail : abbreviateDetail(study);
+  const assumed = describeAssumedDelay(study);
+  const notes = [
+    ...describeAnswer(study, verbose ? Infinity : maxListedValues, verbose),
+    detail && `${detail}.`,
+    ...(study.warnings ?? []),
+    assumed && `The delay is ${assumed}.`,
+    kept.size < points.length &&
+      `Not shown: ${countOf(points.length - kept.size, "case")}. --verbose shows all.`,
+  ];
+  const title = points.some(({ runs }) => runs > 1) ? "worst seed" : "full report";
+  return {
+    tables: [
+      ...(scorecard.columns.length > scorecard.keyColumns! ? [scorecard] : []),
+      ...statistics,
+    ],
+    lines: notes.flatMap((text): LabeledLine[] => (text ? [["note", text]] : [])),
+    closing: worst
+      ? `${title}: ${printable(formatReplay(points[worst.point]!, worst.seed))}\n`
+      : "",
+  } satisfies ResultLayout;
 }
-
-/** Shortens the lists of values until the answer fits into six lines. */
-function renderAnswer(study: Study, width: number, limit: number): string {
-  const answer = describeAnswer(study, limit);
-  const text = answer?.lines.length
-    ? renderFields(labelFirst(answer.title, answer.lines), width)
-    : "";
-  const fits = limit === Infinity || limit === 1 || countLines(text, width) <= 6;
-  return fits ? text : renderAnswer(study, width, limit - 1);
-}
-
-const countLines = (text: string, width: number): number =>
-  text.split("\n").reduce((sum, line) => sum + Math.ceil(line.length / width), 0);
 
 /** Orders the points for a table that cannot show them all. A row needs the one it is compared with. */
 function rankPoints({ points, worst }: Study, metric: string): StudyPoint[] {
@@ -126,7 +112,7 @@ function rankPoints({ points, worst }: Study, metric: string): StudyPoint[] {
 }
 
 /** Renders a metric's distribution. The paired differences are means, so they have their own table. */
-function renderStatistics({ points }: Study, name: string, options: StudyTextOptions): string {
+function renderStatistics({ points }: Study, name: string, options: StudyTextOptions): string[] {
   const measured = points.filter(({ metrics }) => metrics[name]);
   const render = (describe: (point: StudyPoint) => Record<string, string | false | undefined>) => {
     const texts = measured.map(describe);
@@ -142,7 +128,7 @@ function renderStatistics({ points }: Study, name: string, options: StudyTextOpt
       notes: [],
     };
     // A narrower table would leave out statistics that the user asked for.
-    return `${renderScorecardText(scorecard, options.paint, Math.max(options.width, 80))}\n`;
+    return renderScorecardText(scorecard, options.paint, Math.max(options.width, 80));
   };
   const tail = isHigherBetter(name) ? "p5" : "p95";
   const distribution = render((point) => {
@@ -156,7 +142,7 @@ function renderStatistics({ points }: Study, name: string, options: StudyTextOpt
     };
   });
   if (!measured.some(({ metrics }) => metrics[name]!.difference ?? metrics[name]!.addedByFaults))
-    return distribution;
+    return [distribution];
   const means = render((point) => {
     const { unit, interval, lowerBounds, difference, addedByFaults } = point.metrics[name]!;
     const isNone = (each = point) => isOnlyLatency(each, name, "worst");
@@ -169,5 +155,5 @@ function renderStatistics({ points }: Study, name: string, options: StudyTextOpt
       "added by faults (95 % CI)": compare(addedByFaults, point.withoutFaults),
     };
   });
-  return distribution + means;
+  return [distribution, means];
 }

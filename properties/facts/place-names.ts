@@ -45,17 +45,26 @@ export function describeUnavailableZones(
     .join("; ");
 }
 
+/** Returns a suffix such as " in zone a", which is empty for all clients. */
+export function nameZones(subset: readonly Clients[], all: readonly Clients[]): string {
+  const others = all.filter((each) => !subset.includes(each));
+  const names = subset.map(({ zone, region }) =>
+    region && others.every((each) => each.region !== region)
+      ? region
+      : `zone ${getZoneName({ zone, region })}`,
+  );
+  return others.length === 0 ? "" : ` in ${[...new Set(names)].join(", ")}`;
+}
+
 /** Returns a suffix such as " for writes in east", which is empty for all requests of all clients. */
 export function nameClients(subset: readonly Clients[], all: readonly Clients[]): string {
-  const places = [...groupBy(subset, ({ access }) => access)].map(([access, own]) => {
-    const others = all.filter((each) => each.access === access && !own.includes(each));
-    const names = own.map(({ zone, region }) =>
-      region && others.every((each) => each.region !== region)
-        ? region
-        : `zone ${getZoneName({ zone, region })}`,
-    );
-    return { access, text: others.length === 0 ? "" : ` in ${[...new Set(names)].join(", ")}` };
-  });
+  const places = [...groupBy(subset, ({ access }) => access)].map(([access, own]) => ({
+    access,
+    text: nameZones(
+      own,
+      all.filter((each) => each.access === access),
+    ),
+  }));
   places.sort((one, other) => other.text.length - one.text.length);
   const isForBoth = places.length === 2 && places[0]!.text === places[1]!.text;
   if (isForBoth) return places[0]!.text;

@@ -10,7 +10,14 @@ import type { CaseFacts } from "../results/case-facts.ts";
 import { nameLagSubject, replicaSubject } from "./cell-impact.ts";
 import type { CellImpact, CellRun, MatrixCell, ZoneImpact } from "./matrix-types.ts";
 
-type Finding = readonly [MatrixCell["class"], string | false | undefined];
+/** An outage, a loss and a wrong result have no short name, because the terminal quantifies them. */
+type Finding = readonly [
+  kind: MatrixCell["class"],
+  text: string | false | undefined,
+  shortName?: string,
+];
+
+export const staleReplica = "stale replica";
 
 /** Healthy systems lag too, so staleness counts only if it clearly exceeds that without faults. */
 const isStale = (age = 0, usual = 0): boolean => age >= Math.max(slowWait, 1.5 * usual);
@@ -24,7 +31,7 @@ export const findMax = (
 export function summarizeImpact(
   { impact, facts, scorecard = {} }: CellRun,
   usual: CellImpact | undefined,
-): Pick<MatrixCell, "class" | "summary"> {
+): Pick<MatrixCell, "class" | "summary" | "effects"> {
   const running = impact?.clients.filter(({ state }) => state !== "clients-down") ?? [];
   if (impact === undefined) return { class: "unknown", summary: "the run did not finish" };
   const { clients, lost, lags, saturated, hadFailover } = impact;
@@ -65,6 +72,7 @@ export function summarizeImpact(
       clients.length === 0
         ? "no requests"
         : describe(inState("unknown"), "too few served requests to tell"),
+      "too few requests to tell",
     ],
     [
       "slow",
@@ -72,22 +80,34 @@ export function summarizeImpact(
         inState("slow"),
         `slow until the fault ends (up to ${lengthText(findMax(clients, "latency"))})`,
       ),
+      "slow requests",
     ],
-    ["slow", saturated !== undefined && `${saturated} is saturated`],
+    ["slow", saturated !== undefined && `${saturated} is saturated`, "saturated machine"],
     ...interruptions.map((text): Finding => ["recovers", text]),
     ["stale", consistency?.tone === "bad" && loss?.tone !== "bad" && lowerFirst(consistency.text)],
     ...(facts ? listNotableLags(facts) : []).map(
       (lag): Finding => [
         "stale",
         `${nameLagSubject(lag)} lagged by ${lag.pending || lag.isLowerBound ? "at least" : "up to"} ${lengthText(lag.max)}`,
+        { index: "GSI lag", region: "Region lag", stream: "stream lag" }[lag.kind],
       ],
     ),
-    ["stale", describe(stale, `stale by ${lengthText(findMax(stale, "staleness"))}`)],
-    ...lagging.map(([name, lag]) => ["stale", `${name} is stale by ${lengthText(lag)}`] as const),
+    [
+      "stale",
+      describe(stale, `stale by ${lengthText(findMax(stale, "staleness"))}`),
+      "stale reads",
+    ],
+    ...lagging.map(
+      ([name, lag]) => ["stale", `${name} is stale by ${lengthText(lag)}`, staleReplica] as const,
+    ),
   ];
   const found = findings.filter(([, text]) => text);
   if (found.length > 0)
-    return { class: found[0]![0], summary: found.map(([, text]) => text).join("; ") };
+    return {
+      class: found[0]![0],
+      summary: found.map(([, text]) => text).join("; "),
+      effects: [...new Set(found.flatMap(([, , name]) => name ?? []))],
+    };
   if (hadFailover) return { class: "recovers", summary: "a failover that delayed no request" };
   return {
     class: "no-effect",

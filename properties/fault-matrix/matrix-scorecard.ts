@@ -1,20 +1,27 @@
 /** The grid of a fault matrix, for the terminal and the page. */
 
+import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { countOf, lengthText } from "../../sim/parts/text/number-text.ts";
 import { formatCapLabel } from "../outcome/cap.ts";
 import type { Scorecard, ScorecardCell, ScorecardRow } from "../outcome/scorecard.ts";
+import { abbreviateCell, listCutOff, listDamage, stopsMinority } from "./brief-cell.ts";
 import { getCellTone, healthyRow } from "./matrix.ts";
 import { type FaultMatrix, type MatrixCell, machineFaultNouns } from "./matrix-types.ts";
 
 /**
  * `main` has the faults with an effect and the pairs that are worse than their parts. `brief` has
- * one row for each group of similar ones.
+ * one row for each group of similar ones, and short cells with their own notes for the terminal.
  */
 export function createMatrixScorecards(
   { cells, columns, notes, downtime }: FaultMatrix,
   formatReplay?: (cell: MatrixCell) => string,
 ): Record<"main" | "brief" | "others", Scorecard> {
+  const cpColumns = columns.filter((name) => {
+    const divided = cells.filter((each) => each.column === name && listCutOff(each).length > 0);
+    return divided.length > 0 && divided.every(stopsMinority);
+  });
+  const healthy = cells.filter(({ row }) => row === healthyRow);
   function toRow(...similar: (readonly MatrixCell[])[]): ScorecardRow {
     const own = similar[0]!;
     const [role, otherRole] = new Set(own.map((each) => each.role ?? ""));
@@ -23,9 +30,12 @@ export function createMatrixScorecards(
       // A check's reason follows its label.
       const isStated = summary.split("; ").some((part) => reason?.endsWith(part));
       const failure = verdict === "holds" ? "" : ` (${verdict}${isStated ? "" : `: ${reason}`})`;
-      const text = `${otherRole !== undefined && cell.role ? `(${cell.role}) ` : ""}${cap ? `${formatCapLabel(cap.text)}: ` : ""}${summary}${failure}`;
+      const prefix = otherRole !== undefined && cell.role ? `(${cell.role}) ` : "";
+      const usual = healthy.find(({ column }) => column === cell.column);
+      const brief = prefix + abbreviateCell(cell, cpColumns.includes(cell.column), usual);
+      const text = `${prefix}${cap ? `${formatCapLabel(cap.text)}: ` : ""}${summary}${failure}`;
       const replay = formatReplay && { file: cell.file, command: formatReplay(cell) };
-      const shown = { tone: getCellTone(cell), text, brief: text, replay };
+      const shown = { tone: getCellTone(cell), text, brief, replay };
       if (cell.class !== "recovers" || verdict !== "holds") return shown;
       // A failover may also go unnoticed.
       const wasDegraded = cell.tone === "degraded" || cell.tone === "bad";
@@ -57,15 +67,28 @@ export function createMatrixScorecards(
     `${countOf(singles.length, "other fault")} had no effect on running clients.`,
     pairs.length > 0 &&
       `${countOf(pairs.length, "other pair")} caused no loss or lasting harm beyond their parts.`,
-    yearly?.length &&
-      `Write downtime per year at your failure rates, if faults are independent: ${yearly.join("; ")}. It counts only outages, not scattered failures.`,
   ].filter((each) => typeof each === "string");
-  const grid = { subject: "Fault", columns, notes: [...sentences, ...notes] };
+  const estimate = yearly?.length
+    ? `Write downtime per year at your failure rates, if faults are independent: ${yearly.join("; ")}. It counts only outages, not scattered failures.`
+    : [];
+  const grid = { subject: "Fault", columns, notes: [sentences, estimate, notes].flat() };
+  const scope =
+    cpColumns.length < columns.length
+      ? ` for ${joinWithAnd(cpColumns.map((name) => `"${name}"`))}`
+      : "";
+  const legend =
+    cpColumns.length > 0
+      ? `A partitioned zone is unavailable until the fault ends (CP)${scope}.`
+      : [];
   const notable = rows.filter(isNotable);
   const groups = [...groupBy(notable, getSimilarityKey).values()];
   return {
     main: { ...grid, rows: notable.map((row) => toRow(row)) },
-    brief: { ...grid, rows: groups.map((similar) => toRow(...similar)) },
+    brief: {
+      ...grid,
+      rows: groups.map((similar) => toRow(...similar)),
+      notes: [sentences, legend].flat(),
+    },
     others: { ...grid, rows: others.map((row) => toRow(row)), notes: [] },
   };
 }
@@ -83,7 +106,7 @@ function getSimilarityKey(row: readonly MatrixCell[]): string {
     parts.length > 1 ? [impact?.lost, impact?.clients.map((it) => [it.state, it.share])] : summary,
   ]);
   const subject = parts.length > 1 ? [kind, isSimultaneous] : isStop ? machine : name;
-  return JSON.stringify([subject, results]);
+  return JSON.stringify([subject, results, row.map(listDamage)]);
 }
 
 function nameSimilarRows(cells: readonly MatrixCell[]): string {
@@ -95,6 +118,16 @@ function nameSimilarRows(cells: readonly MatrixCell[]): string {
   );
   return `${nouns.slice(0, -1).join(", ")} or ${nouns.at(-1)} of ${machine}`;
 }
+
+/** Returns a row of yearly downtime for each Region, or one row if there are no Regions. */
+export const listYearlyRows = ({ columns, downtime = [] }: FaultMatrix): readonly ScorecardRow[] =>
+  [...groupBy(downtime, ({ region = "" }) => region)].map(([region, own]) => ({
+    name: `per year${region && ` in ${region}`}, at your rates`,
+    cells: columns.map((name) => {
+      const total = own.find(({ column }) => column === name);
+      return total && { text: formatYearly(total.untilRepair + total.recovering) };
+    }),
+  }));
 
 const formatYearly = (time: number): string =>
   time < 120e6

@@ -40,6 +40,8 @@ export interface MatrixPlan {
   readonly failureRates?: FailureRates | undefined;
   /** The user's expectations that the cells lack. */
   readonly unchecked?: readonly UncheckedExpectation[];
+  /** The terminal's shorter form of `notes`. Absent in results up to version 0.7.0. */
+  readonly brief?: { readonly setup: string; readonly notes: readonly string[] };
   /** What was assumed and what was not tried, as sentences. */
   readonly notes: readonly string[];
 }
@@ -137,6 +139,8 @@ export interface MatrixCell
     Omit<PlannedCell, "count" | "from" | "until" | "minority" | "isRequired"> {
   readonly class: (typeof cellClasses)[number];
   readonly summary: string;
+  /** Short names of the findings other than outages, such as "stale replica". */
+  readonly effects?: readonly string[];
   /** Set only for a pair. */
   readonly isWorseThanParts?: boolean;
 }

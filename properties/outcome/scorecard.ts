@@ -7,6 +7,10 @@ export interface Scorecard {
   readonly subject: string;
   /** The most important comes first, because a narrow terminal omits the last ones. */
   readonly columns: readonly string[];
+  /** The number of leading columns that identify a row. Every part of a split table has them. */
+  readonly keyColumns?: number;
+  /** The names are long phrases, so the terminal wraps them before it wraps a cell. */
+  readonly wrapsNames?: boolean;
   readonly rows: readonly ScorecardRow[];
   /** Assumptions and omissions, as sentences. */
   readonly notes: readonly string[];

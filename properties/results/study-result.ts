@@ -139,7 +139,10 @@ export interface MetricDistribution {
   readonly lowerBounds?: number;
   /** The statistics that are therefore lower bounds too. */
   readonly atLeast?: readonly Statistic[];
-  /** The upper bound of the run behind each statistic, if its value is a lower bound. Null if it has none. */
+  /**
+   * The upper bound of each of those statistics, from the upper bounds of all runs. If it has none,
+   * the entry is null if the run with that value is unfinished, and absent if only another run is.
+   */
   readonly upper?: Readonly<Partial<Record<Statistic, number | null>>>;
   /** The values of served requests alone, if failed ones left a latency open. Differences keep the bounds. */
   readonly served?: MetricDistribution;

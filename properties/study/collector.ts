@@ -60,7 +60,7 @@ class PointColumns {
     this.rows.set(seed, row);
     this.verdicts.push(verdict);
     this.tones.push(tone);
-    for (const cell of cells) this.cells.add(cell);
+    for (const cell of cells) this.cells.add(cell, sample);
     const label = facts && classifyCap(facts)?.text;
     if (label) this.capLabels.set(label, (this.capLabels.get(label) ?? 0) + 1);
     if (expectation) {

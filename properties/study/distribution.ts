@@ -19,17 +19,9 @@ const isMeasured = (value: number): boolean => !Number.isNaN(value);
 export function summarizeMetric(runs: PointRuns, name: string, unit: string): MetricDistribution {
   const column = runs.metrics[name]!;
   const values = column.filter(isMeasured);
-  const statistics = computeStatistics(values, name);
   const lowerBounds = runs.lowerBounds[name]?.length;
   const highest = toUpperBounds(runs, name).metrics[name]!.filter(isMeasured);
-  const upper = computeStatistics(highest, name);
-  const atLeast = (Object.keys(upper) as Statistic[]).filter(
-    (each) => !areClose({ lower: statistics[each]!, upper: upper[each]! }),
-  );
-  const ownBounds = Object.entries(lowerBounds ? statistics : {}).flatMap(([statistic, value]) => {
-    const at = runs.lowerBounds[name]!.indexOf(runs.seeds[column.indexOf(value)]!);
-    return at < 0 ? [] : [[statistic, runs.upperBounds?.[name]?.[at] ?? null]];
-  });
+  const { atLeast, upper, ...statistics } = computeBoundedStatistics(values, highest, name);
   const interval = estimateMean([values, values, highest], (each) =>
     clampInterval(computeConfidenceInterval(each, unit)),
   );
@@ -38,9 +30,26 @@ export function summarizeMetric(runs: PointRuns, name: string, unit: string): Me
     count: values.length,
     ...statistics,
     worstSeed: runs.seeds[column.indexOf(statistics.worst)]!,
-    ...(lowerBounds && { lowerBounds, atLeast, upper: Object.fromEntries(ownBounds) }),
+    ...(lowerBounds && { lowerBounds, atLeast, upper }),
     ...(interval && { interval }),
   };
+}
+
+export type BoundedStatistics = Pick<MetricDistribution, Statistic | "atLeast" | "upper">;
+
+/** A quantile lies between that of the runs' lower bounds and that of their upper bounds. */
+export function computeBoundedStatistics(lowest: number[], highest: number[], name: string) {
+  const [low, high] = [computeStatistics(lowest, name), computeStatistics(highest, name)];
+  const atLeast = (Object.keys(low) as Statistic[]).filter(
+    (each) => !areClose({ lower: low[each]!, upper: high[each]! }),
+  );
+  const upper: Partial<Record<Statistic, number | null>> = {};
+  for (const each of atLeast) {
+    if (Number.isFinite(high[each])) upper[each] = high[each]!;
+    else if (lowest.some((value, run) => value === low[each] && highest[run] === Infinity))
+      upper[each] = null;
+  }
+  return { ...low, atLeast, upper };
 }
 
 function computeStatistics(values: number[], name: string): Pick<MetricDistribution, Statistic> {

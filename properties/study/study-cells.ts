@@ -1,15 +1,18 @@
 /** Keeps the scorecard cells of each run, and selects the median and the worst of each column. */
 
 import { getLength } from "../../sim/client/outage.ts";
-import { describePlaces } from "../facts/place-names.ts";
 import { getCaseFacts } from "../facts/stored-facts.ts";
 import { listOutageColumns } from "../outcome/availability-cells.ts";
 import { listStandardColumns, namedColumns } from "../outcome/case-cells.ts";
 import { countFailures } from "../outcome/fact-text.ts";
+import { capitalize } from "../outcome/findings.ts";
 import type { CaseFacts } from "../results/case-facts.ts";
 import type { MeasuredCase } from "../results/run-result.ts";
-import type { CellSpread, SampleCell } from "../results/study-result.ts";
+import type { CaseSample, CellSpread, SampleCell, Statistic } from "../results/study-result.ts";
 import type { SideFacts } from "../results/table-facts.ts";
+import { type CellBounds, findCellBounds, listSidesOfColumn } from "./cell-bounds.ts";
+import { computeBoundedStatistics } from "./distribution.ts";
+import { formatBoundedStatistic } from "./study-wording.ts";
 
 const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
 const findMax = (values: readonly number[]) => Math.max(0, ...values);
@@ -53,10 +56,7 @@ export function sampleCells(result: MeasuredCase): readonly SampleCell[] {
     const { heading, describe } = column;
     const { text, brief, tone } = describe(result) ?? {};
     if (text === undefined) return [];
-    const sides = (facts.sides ?? []).filter(
-      ({ position, places }) =>
-        heading.endsWith(`, ${position} side`) || heading.endsWith(` in ${describePlaces(places)}`),
-    );
+    const sides = listSidesOfColumn(facts, heading);
     const key = named.get(column) ?? (outages.includes(heading) ? "longestOutage" : "notServed");
     const size = named.has(column)
       ? sizes[key]!(facts)
@@ -84,16 +84,30 @@ function compareCells(one: SampleCell, other: SampleCell): number {
   );
 }
 
-/** Counts equal cells together, so that its size hardly grows with the number of seeds. */
-export class CellCounts {
-  private readonly columns = new Map<string, Map<string, { cell: SampleCell; runs: number }>>();
+interface CellCount {
+  readonly cell: SampleCell;
+  readonly runs: number;
+  readonly bounds: CellBounds | undefined;
+}
 
-  add(cell: SampleCell): void {
+/** Counts equal cells together. Of each single run, it keeps only the bounds. */
+export class CellCounts {
+  private readonly columns = new Map<string, Map<string, CellCount>>();
+  private readonly bounds = new Map<string, { lowest: number[]; highest: number[] }>();
+
+  add(cell: SampleCell, sample: CaseSample): void {
+    const bounds = findCellBounds(cell, sample);
+    if (bounds) {
+      const all = this.bounds.get(cell.heading) ?? { lowest: [], highest: [] };
+      this.bounds.set(cell.heading, all);
+      all.lowest.push(bounds.lower);
+      all.highest.push(bounds.upper);
+    }
     const counts = this.columns.get(cell.heading) ?? new Map();
     this.columns.set(cell.heading, counts);
     const id = JSON.stringify({ ...cell, size: undefined });
     const { cell: earlier = cell, runs = 0 } = counts.get(id) ?? {};
-    counts.set(id, { cell: earlier.size > cell.size ? earlier : cell, runs: runs + 1 });
+    counts.set(id, { cell: earlier.size > cell.size ? earlier : cell, runs: runs + 1, bounds });
   }
 
   summarize(): readonly CellSpread[] {
@@ -110,15 +124,35 @@ export class CellCounts {
           rank += runs;
           // Of two middle runs, a metric's median is the one with the lower value.
           return cell.key === "requestsServed" ? 2 * rank > count : 2 * rank >= count;
-        })!.cell;
+        })!;
         const isStandard = counts.some(({ cell }) => cell.isStandard);
-        const show = ({ text, brief, tone }: SampleCell) => ({
-          text,
-          ...(brief && { brief }),
-          ...(tone && { tone }),
-        });
-        const worst = show(counts.at(-1)!.cell);
-        return { key: median.key, heading, isStandard, count, median: show(median), worst };
+        const show = (run: CellCount, statistic: Statistic) => {
+          const { text, brief, tone } = run.cell;
+          return {
+            text: (count > 1 && this.formatLength(run, statistic)) || text,
+            ...(brief && { brief }),
+            ...(tone && { tone }),
+          };
+        };
+        const worst = show(counts.at(-1)!, "worst");
+        return {
+          key: median.cell.key,
+          heading,
+          isStandard,
+          count,
+          median: show(median, "p50"),
+          worst,
+        };
       });
+  }
+
+  /** Replaces the bounds of the run at a statistic's rank with those of the statistic. */
+  private formatLength({ cell, bounds }: CellCount, statistic: Statistic): string | undefined {
+    if (bounds?.suffix === undefined) return undefined;
+    const { lowest, highest } = this.bounds.get(cell.heading)!;
+    const statistics = computeBoundedStatistics(lowest, highest, bounds.metric);
+    return (
+      capitalize(formatBoundedStatistic(bounds.metric, "ms", statistics, statistic)) + bounds.suffix
+    );
   }
 }

@@ -7,7 +7,7 @@ import { capitalize } from "../outcome/findings.ts";
 import type { FindingCount, SampleFinding, Study, StudyPoint } from "../results/study-result.ts";
 import { isLeadingOverload, topicNames, unknownCapacityName } from "./findings.ts";
 import { describeEffect } from "./study-effect.ts";
-import { formatPointName, isOnlyLatency, isSameFinding } from "./study-wording.ts";
+import { formatPointName, formatStatistic, isOnlyLatency, isSameFinding } from "./study-wording.ts";
 
 export const toneOrder = ["bad", "unknown", "degraded", "good"];
 const topicOrder = Object.keys(topicNames);
@@ -45,11 +45,23 @@ const usualMetrics = [
   "streamLagMax",
 ];
 
+type OutcomeSummary = Pick<Study, "outcome" | "leadMetrics" | "answerMetric" | "worst">;
+
 /** @param scenario limits the summary to the points of one scenario */
-export function summarizeOutcome(
+export function summarizeOutcome(points: readonly StudyPoint[], scenario?: string): OutcomeSummary {
+  const { briefDetail: _, ...summary } = describeOutcome(points, scenario);
+  return summary;
+}
+
+/** Returns the outcome's detail, without a finding that the label and the table already show. */
+export function abbreviateDetail({ points, outcome: { detail } }: Study): string | undefined {
+  return detail && (describeOutcome(points).briefDetail ?? detail);
+}
+
+function describeOutcome(
   points: readonly StudyPoint[],
   scenario?: string,
-): Pick<Study, "outcome" | "leadMetrics" | "answerMetric" | "worst"> {
+): OutcomeSummary & { readonly briefDetail?: string } {
   const all = points.filter(
     (each) => !each.baseline && each.scenario === (scenario ?? each.scenario),
   );
@@ -143,7 +155,10 @@ export function summarizeOutcome(
   const name = !isTie && formatPointName(point, all);
   const scope = name ? `. ${subjects.length > 1 ? "Worst case" : "Case"}: ${name}` : "";
   const bug = point.bug ? `. Deliberate bug: ${point.bug}` : "";
+  const isMainShown =
+    isAnswer && isMinor && main.metric === effect.metric && main.runs === point.runs && !baseline;
   return {
+    ...(isMainShown && second && { briefDetail: capitalize(clauses[1]!) + scope + bug }),
     outcome: createOutcome(capitalize(clauses.join("; ")) + scope + bug),
     ...metrics,
     worst: { point: points.indexOf(point), seed: seed! },
@@ -215,6 +230,10 @@ function describeCount(finding: FindingCount | undefined, point: StudyPoint): st
       : "at most ";
   const [exact, open] = runs > 1 ? [extreme, "worst: at least "] : ["", "at least "];
   const metric = point.metrics[finding?.metric ?? ""];
+  if (finding?.topic === "outage" && point.runs > 1 && metric?.max === amount.value) {
+    const prefix = runs > 1 && metric.atLeast?.includes("max") ? "worst: " : exact;
+    return `${seeds} (${prefix}${formatStatistic(point, finding.metric!, "max")})`;
+  }
   const isOpen = amount.isLowerBound || (runs > 1 && metric?.atLeast?.includes("max"));
   const haveEnded = finding?.topic === "outage" && metric?.interval && !metric.interval.isUncertain;
   if (isOpen && (haveEnded || typeof amount.upper === "number"))

@@ -5,12 +5,7 @@ import { getMetricLabel } from "../metrics/metric-labels.ts";
 import { formatCapLabel } from "../outcome/cap.ts";
 import { findStandardColumn } from "../outcome/case-cells.ts";
 import { capitalize, lowerFirst } from "../outcome/findings.ts";
-import type {
-  Scorecard,
-  ScorecardCell,
-  ScorecardColumn,
-  ScorecardRow,
-} from "../outcome/scorecard.ts";
+import type { Scorecard, ScorecardCell, ScorecardRow } from "../outcome/scorecard.ts";
 import type { CellSpread, Study, StudyPoint } from "../results/study-result.ts";
 import { columnOrder } from "./study-cells.ts";
 import { confirmsChange } from "./study-effect.ts";
@@ -25,7 +20,14 @@ import {
   omitRepeatedMetrics,
 } from "./study-wording.ts";
 
-type Column = ScorecardColumn<StudyPoint>;
+interface SpreadCell extends Pick<CellSpread, "median" | "worst" | "count"> {
+  readonly detail: string;
+}
+
+interface Column {
+  readonly heading: string;
+  readonly describe: (point: StudyPoint) => SpreadCell | undefined;
+}
 
 /** Lists the metrics that the answer quotes or that the scenarios ask for. */
 export function listAnswerMetrics({ points, leadMetrics, answerMetric }: Study): readonly string[] {
@@ -37,7 +39,8 @@ export function listAnswerMetrics({ points, leadMetrics, answerMetric }: Study):
   return omitRepeatedMetrics(leadMetrics.filter(isShown), points);
 }
 
-function listColumns({ points }: Study, metrics: readonly string[]) {
+/** The columns of a single run follow those of the metrics. */
+export function listColumns({ points }: Study, metrics: readonly string[]) {
   const spreads = points
     .flatMap(({ cells = [] }) => cells)
     .sort(
@@ -69,36 +72,43 @@ function listColumns({ points }: Study, metrics: readonly string[]) {
   ];
 }
 
-/** The columns of a single run follow those of the metrics. */
+/** On a page, a cell has both the median and the worst value. */
 export function createStudyScorecard(
   study: Study,
   shown: readonly StudyPoint[],
   metrics: readonly string[],
 ): Scorecard {
   const { points } = study;
-  const hasGroups = points.some(({ scenario }) => scenario !== points[0]!.scenario);
   const columns = listColumns(study, metrics);
   const rows = shown.map((point, index): ScorecardRow => {
     const { scenario: name, expectation } = point;
-    const answer =
-      hasGroups &&
-      name !== shown[index - 1]?.scenario &&
-      formatStudyOutcome(summarizeOutcome(points, name).outcome);
+    const group = name !== shown[index - 1]?.scenario && describeGroup(name, points);
     return {
       name: formatRowName(
         point,
         points.filter(({ scenario }) => scenario === name),
       ),
       detail: expectation && `expect: ${countMet(point)}`,
-      ...(answer && { group: { name, answer } }),
-      cells: columns.map(({ describe }) => describe(point)),
+      ...(group && { group }),
+      cells: columns.map(({ describe }) => joinCells(describe(point), points)),
     };
   });
   return { subject: "Case", columns: columns.map(({ heading }) => heading), rows, notes: [] };
 }
 
+/** In a study of several scenarios, the rows of each start with its own outcome. */
+export const describeGroup = (
+  name: string,
+  points: readonly StudyPoint[],
+): ScorecardRow["group"] =>
+  points.some(({ scenario }) => scenario !== name)
+    ? { name, answer: formatStudyOutcome(summarizeOutcome(points, name).outcome) }
+    : undefined;
+
 export const formatRowName = (point: StudyPoint, points: readonly StudyPoint[]): string =>
-  (formatPointName(point, points) || (point.label ?? point.case)) +
+  (formatPointName(point, points) || (point.label ?? point.case)) + formatRowSuffix(point);
+
+export const formatRowSuffix = (point: StudyPoint): string =>
   (point.isControl ? " (control)" : "") +
   (point.baseline ? ", no faults" : "") +
   formatCapLabels(point);
@@ -111,20 +121,20 @@ function formatCapLabels({ capLabels = {}, runs }: StudyPoint): string {
   return labels.length === 0 ? "" : ` (${labels.join(", ")})`;
 }
 
-/** @param count the number of runs that have the cell */
+export const describeCoverage = ({ count }: SpreadCell, points: readonly StudyPoint[]): string =>
+  points.some(({ runs }) => count < runs) ? ` (measured on ${countOf(count, "seed")})` : "";
+
 function joinCells(
-  { median, worst, count }: Pick<CellSpread, "median" | "worst" | "count">,
+  spread: SpreadCell | undefined,
   points: readonly StudyPoint[],
-): ScorecardCell {
-  const isPartial = points.some(({ runs }) => count < runs);
-  const join = (one: string, other: string) =>
-    (one === other ? one : `median ${lowerFirst(one)}, worst ${lowerFirst(other)}`) +
-    (isPartial ? ` (measured on ${countOf(count, "seed")})` : "");
-  return {
-    tone: worst.tone,
-    text: capitalize(join(median.text, worst.text)),
-    brief: join(median.brief ?? lowerFirst(median.text), worst.brief ?? lowerFirst(worst.text)),
-  };
+): ScorecardCell | undefined {
+  if (spread === undefined) return undefined;
+  const { median, worst, detail } = spread;
+  const text =
+    median.text === worst.text
+      ? median.text
+      : `median ${lowerFirst(median.text)}, worst ${lowerFirst(worst.text)}`;
+  return { tone: worst.tone, text: capitalize(text) + describeCoverage(spread, points), detail };
 }
 
 function describeSpread(point: StudyPoint, heading: string, points: readonly StudyPoint[]) {
@@ -132,7 +142,7 @@ function describeSpread(point: StudyPoint, heading: string, points: readonly Stu
   if (spread === undefined) return undefined;
   // No metric describes the column of one side.
   const isOnly = point.cells!.filter(({ key }) => key === spread.key).length === 1;
-  return { ...joinCells(spread, points), detail: isOnly ? compare(point, spread.key, points) : "" };
+  return { ...spread, detail: isOnly ? compare(point, spread.key, points) : "" };
 }
 
 function describeMetric(point: StudyPoint, name: string, points: readonly StudyPoint[]) {
@@ -141,7 +151,7 @@ function describeMetric(point: StudyPoint, name: string, points: readonly StudyP
   const median = { text: formatStatistic(point, name, "p50") };
   const { tone } = point.findings?.find((each) => each.metric === name) ?? {};
   const worst = { text: formatStatistic(point, name, "worst"), ...(tone && { tone }) };
-  return { ...joinCells({ median, worst, count }, points), detail: compare(point, name, points) };
+  return { median, worst, count, detail: compare(point, name, points) };
 }
 
 /** States the confirmed differences of a metric's median from its reference and its baseline. */

@@ -97,6 +97,17 @@ export async function planMatrix(
   const cells = planned.flatMap((column) =>
     column.combinations.flatMap((each) => planCells(column, each)),
   );
+  const omissions = [
+    `Not tried: ${skipped > 0 ? `${countOf(skipped, "fault")} on machines with the same roles as a tested one, ` : ""}${faults === "each" ? "pairs of faults" : "other pairs, three faults"}, packet loss, clock faults, lost disks and overload.`,
+    ...(unused.length > 0 ? [`Not used from the file: ${unused.join(", ")}.`] : []),
+  ];
+  const describeColumns = (describe: (column: DeployedColumn) => string, separator: string) =>
+    [...new Set(planned.map(describe))].join(separator);
+  const setup = describeColumns(
+    ({ hold, assumedRate }) =>
+      `${assumedRate ? `an assumed ${assumedRate} requests/s, ` : ""}faults of ${hold} s`,
+    "; or ",
+  );
   return {
     faults,
     cells: cells.map((each, index) => ({
@@ -105,15 +116,15 @@ export async function planMatrix(
     })),
     failureRates,
     ...(unchecked.length > 0 && { unchecked }),
+    brief: { setup, notes: omissions },
     notes: [
       ...(unrated.length > 0
         ? [
             `The downtime leaves out what was not tried, and these kinds without a rate: ${unrated.join(", ")}.`,
           ]
         : []),
-      `Each fault lasted ${[...new Set(planned.map(({ hold, assumed }) => `${hold} s${assumed}`))].join(" or ")}.`,
-      `Not tried: ${skipped > 0 ? `${countOf(skipped, "fault")} on machines with the same roles as a tested one, ` : ""}${faults === "each" ? "pairs of faults" : "other pairs, three faults"}, packet loss, clock faults, lost disks and overload.`,
-      ...(unused.length > 0 ? [`Not used from the file: ${unused.join(", ")}.`] : []),
+      `Each fault lasted ${describeColumns(({ hold, assumedRate }) => `${hold} s${assumedRate ? ` at an assumed request rate of ${assumedRate}/s` : ""}`, " or ")}.`,
+      ...omissions,
     ],
   };
 }
@@ -142,8 +153,8 @@ async function deployColumn(content: FileContent, column: MatrixColumn, hasPairs
     clientGroups.flatMap(({ clients }) => clients.map(({ zone }) => zone)),
   );
   const hasRate = given.rate ?? given.workers ?? column.description.tenants;
-  if (!hasRate)
-    description.workload.rate = `${Math.ceil((requestsPerZone * clientZones.size) / hold)}/s`;
+  const assumedRate = hasRate ? undefined : Math.ceil((requestsPerZone * clientZones.size) / hold);
+  if (!hasRate) description.workload.rate = `${assumedRate}/s`;
   const rename = (zones: readonly string[]) =>
     [...new Set(zones)].map((zone) => toDisplayName(zone, regions));
   const faults = listFaults(
@@ -156,7 +167,7 @@ async function deployColumn(content: FileContent, column: MatrixColumn, hasPairs
     description,
     start,
     hold,
-    assumed: hasRate ? "" : ` at an assumed request rate of ${description.workload.rate}`,
+    assumedRate,
     unused: [...column.unused, ...rejected.map((path) => `${path} for "${column.name}"`)],
     faults,
     combinations: combineFaults(faults, hasPairs, (fault) => mustSurvive(column, fault)),

@@ -11,8 +11,9 @@ import { type ExitCode, exitCode } from "../../process/exit-code.ts";
 import type { SeedRange } from "../../run-store/replay-command.ts";
 import { displayPath } from "../../run-store/store.ts";
 import type { Io } from "../../terminal/io.ts";
+import { renderLayout } from "../../terminal/layout.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
-import { renderStudy, renderStudyOutcome } from "../../terminal/study-text.ts";
+import { createStudyLayout, renderStudyOutcome } from "../../terminal/study-text.ts";
 import { createPaint, getOutputWidth, renderParagraph } from "../../terminal/terminal.ts";
 import { seedComparisonToJson } from "./comparison-json.ts";
 import { type CompareRequest, formatCompareReplay } from "./request.ts";
@@ -74,8 +75,8 @@ export async function compareSeeds(
     const omitted = shown < notes.length ? `${countOf(notes.length - shown, "more note")}, ` : "";
     const text = [
       wrap(subject),
-      `${wrap(results.question)}\n`,
-      `${renderStudy(study, { paint, width, formatReplay, verbose, metrics })}\n`,
+      wrap(results.question),
+      `${renderLayout(createStudyLayout(study, { paint, width, formatReplay, verbose, metrics }), paint, width)}\n`,
       ...notes.slice(0, shown).map(wrap),
       verbose
         ? `\n${renderColumnNotes(results.systems, describeSetup, paint, width)}\n`

@@ -16,15 +16,15 @@ import {
   formatExamples,
   type OutputFlags,
 } from "../command.ts";
-import { renderMatrixText } from "../sweep/matrix-output.ts";
 import { mergeResults, type NamedResults } from "../sweep/merge-results.ts";
 import { formatResults, readResults, type SweepResults } from "../sweep/results-file.ts";
 import { type Summary, summarizeSweep, sweepExitCode } from "../sweep/summary.ts";
 import { toOwner } from "../sweep/sweep-folder.ts";
-import { collectStudy, renderSweepStudy } from "../sweep/sweep-study.ts";
+import { collectStudy, createSweepLayout } from "../sweep/sweep-study.ts";
 import {
   renderFailureGroups,
   renderScenarioTable,
+  renderSweepResults,
   renderSweepVerdict,
 } from "../sweep/terminal-output.ts";
 
@@ -77,18 +77,15 @@ export const mergeCommand: CommandFactory = (io, done) =>
       const summary = noteMissingRuns(summarizeSweep(merged.head, merged.lines, study), shards);
       const paint = createPaint(io.out, io, flags.color);
       if (flags.json) io.out.write(`${printableJson(summary, 2)}\n`);
-      const printsDetails = !flags.json && !flags.quiet;
-      if (printsDetails && summary.matrix)
-        io.out.write(renderMatrixText(summary.matrix, { paint, width: getOutputWidth(io.out) }));
-      else if (printsDetails) {
-        io.out.write(
-          renderSweepStudy(merged.head, study, { paint, width: getOutputWidth(io.out) }),
-        );
-        io.out.write(
-          `${renderScenarioTable(summary, paint, getOutputWidth(io.out))}${renderFailureGroups(summary, paint)}\n`,
-        );
+      if (!flags.json && !flags.quiet) {
+        const width = getOutputWidth(io.out);
+        const layout = createSweepLayout(merged.head, study, summary.matrix, { paint, width });
+        const tables = summary.matrix
+          ? []
+          : [renderScenarioTable(summary, paint, width), renderFailureGroups(summary, paint)];
+        io.out.write(renderSweepResults([layout, { tables }], paint, width));
       }
-      if (!flags.json) io.out.write(renderSweepVerdict(summary, paint, study));
+      if (!flags.json) io.out.write(renderSweepVerdict(summary, paint, study, flags.quiet));
       done(sweepExitCode(summary));
     });
 

@@ -21,7 +21,7 @@ import {
 import { runSweep } from "../sweep/run-sweep.ts";
 import type { SweepFormatter, SweepReport } from "../sweep/sweep-output.ts";
 import { addVariants, type SweepRequest } from "../sweep/sweep-request.ts";
-import { renderCheckSummary, renderFailureRate } from "../sweep/terminal-output.ts";
+import { listCheckNotes, renderFailureRate } from "../sweep/terminal-output.ts";
 import { summarizeCampaign } from "./campaign-summary.ts";
 import { renderRunHeader, renderShortHeader } from "./header.ts";
 import { canCopyWorkload, type RunRequest, warnAboutUnusedJobs } from "./run-request.ts";
@@ -68,11 +68,16 @@ function createCampaignFormatter(io: Io, request: RunRequest): SweepFormatter {
   const width = getOutputWidth(io.out);
   return {
     renderHeader: () => (verbose ? renderRunHeader : renderShortHeader)(request, paint, width),
-    renderFindings(report) {
+    describeFindings(report) {
       const { study, summary } = report;
-      if (study !== undefined && !verbose) return renderCheckSummary(summary, report.lines, width);
+      if (study !== undefined && !verbose) return { lines: listCheckNotes(summary, report.lines) };
       const { rows, evidence } = summarizeCampaign(report);
-      return `${renderCheckTable(rows, paint, width)}\n${renderFields(describeSearchEvidence(evidence, false), width)}`;
+      return {
+        tables: [
+          renderCheckTable(rows, paint, width),
+          renderFields(describeSearchEvidence(evidence, false), width),
+        ],
+      };
     },
     renderEnding: (report) => renderSummary(request, report, paint),
     toJson: summarizeCampaign,
@@ -110,7 +115,7 @@ function formatVerdict(row: TallyRow): string {
 
 function renderSummary({ flags }: RunRequest, report: SweepReport, paint: Paint): string {
   const { verdict, sentence, failing } = summarizeCampaign(report);
-  const outcome = report.study ? renderStudyOutcome(report.study, paint) : "";
+  const outcome = report.study ? renderStudyOutcome(report.study, paint, flags.quiet) : "";
   const verdictLine = outcome + renderVerdict(verdict, sentence, paint);
   const first = failing.find((each) => each.verdict === "broken") ?? failing[0];
   if (flags.quiet)

@@ -1,6 +1,7 @@
 /** `--faults each` and `--faults pairs`: a sweep whose variants are the cells of a fault matrix. */
 
 import type { Command } from "commander";
+import { formatSeedRange } from "../../../properties/study/study-wording.ts";
 import { getFileVariation, validateValues } from "../../../scenarios/engine/overrides/variants.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import type { FileContent } from "../../../scenarios/fault-matrix/columns.ts";
@@ -18,7 +19,9 @@ import type { ExitCode } from "../../process/exit-code.ts";
 import { rejectAsUsage, UsageError, withRangeErrorsAsUsage } from "../../process/usage-error.ts";
 import { displayPath } from "../../run-store/store.ts";
 import type { Io } from "../../terminal/io.ts";
+import { renderLayout } from "../../terminal/layout.ts";
 import { printable } from "../../terminal/printable.ts";
+import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
 import { formatCellReplay } from "./matrix-output.ts";
 import type { SharedOptions } from "./plan.ts";
 import { runSweep } from "./run-sweep.ts";
@@ -84,13 +87,12 @@ export async function runMatrix(
   }).catch(rejectAsUsage);
   const request = { ...base, plan: { ...base.plan, matrix }, inputs: { tables: content.tables } };
   const formatter = createSweepFormatter(io, request);
-  const range =
-    seeds.first === seeds.last ? `seed ${seeds.first}` : `seeds ${seeds.first} to ${seeds.last}`;
+  const title = `${scenario.name}: ${countOf(matrix.cells.length, "cell")}, ${formatSeedRange(seeds)}`;
   const summary = await runSweep(io, request, {
     ...formatter,
     renderHeader: () =>
-      `${printable(scenario.name)}: ${countOf(matrix.cells.length, "cell")}, ${range}\n\n`,
-    renderFindings: () => "",
+      renderLayout({ title }, createPaint(io.out, io, flags.color), getOutputWidth(io.out)),
+    describeFindings: () => ({}),
     renderEnding(report) {
       const worst = report.summary.matrix?.cells[0];
       const replay =

@@ -1,13 +1,23 @@
 /** The terminal's grid, the scenario files and the case names of a fault matrix. */
 
 import { basename, dirname, join, relative, resolve } from "node:path";
-import { createMatrixScorecards } from "../../../properties/fault-matrix/matrix-scorecard.ts";
-import type { FaultMatrix, MatrixCell } from "../../../properties/fault-matrix/matrix-types.ts";
+import {
+  createMatrixScorecards,
+  listYearlyRows,
+} from "../../../properties/fault-matrix/matrix-scorecard.ts";
+import type {
+  FaultMatrix,
+  MatrixCell,
+  MatrixPlan,
+} from "../../../properties/fault-matrix/matrix-types.ts";
+import type { Scorecard } from "../../../properties/outcome/scorecard.ts";
 import type { Study } from "../../../properties/results/study-result.ts";
+import { groupBy } from "../../../sim/parts/collections/group-by.ts";
+import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
 import { formatParsedTable } from "../../tables/stored-table.ts";
-import { renderScorecardText } from "../../terminal/scorecard-text.ts";
-import { type Paint, renderParagraph } from "../../terminal/terminal.ts";
+import type { LabeledLine, ResultLayout } from "../../terminal/layout.ts";
+import { blank, verdictSymbols } from "../../terminal/terminal.ts";
 import type { SweepPlan } from "./plan.ts";
 
 export const formatCellReplay = (
@@ -17,15 +27,67 @@ export const formatCellReplay = (
 ): string =>
   `npx quorate run ${shellQuote(join(folder, file))} --seed ${seed}${maxEvents ? ` --max-events ${maxEvents}` : ""}`;
 
-export function renderMatrixText(
+/** The room for the names of the faults, and for each short or full cell. */
+const widths = { name: 29, brief: 24, full: 48 };
+
+export function createMatrixLayout(
   matrix: FaultMatrix,
-  { paint, width, verbose }: { paint: Paint; width: number; verbose?: boolean | undefined },
-): string {
+  plan: MatrixPlan,
+  { width, verbose }: { width: number; verbose?: boolean | undefined },
+): ResultLayout {
   const { main, brief, others } = createMatrixScorecards(matrix);
-  const rows = verbose ? [...main.rows, ...others.rows] : brief.rows;
-  const grid =
-    rows.length > 0 ? `${renderScorecardText({ ...main, rows }, paint, width, true)}\n` : "";
-  return grid + main.notes.map((note) => renderParagraph(note, width)).join("");
+  const toNote = (text: string): LabeledLine => ["note", text];
+  const columnsPerTable = Math.max(
+    1,
+    Math.floor((width - widths.name) / (verbose ? widths.full : widths.brief)),
+  );
+  if (verbose) {
+    const rows = [...main.rows, ...others.rows].map((row) => ({
+      ...row,
+      cells: row.cells.map((cell) => cell && { ...cell, brief: cell.text }),
+    }));
+    return { tables: splitGrid({ ...main, rows }, columnsPerTable), lines: main.notes.map(toNote) };
+  }
+  const yearly = listYearlyRows(matrix);
+  // A heading wraps before the name of its case, if that fits on one line.
+  const columns = matrix.columns.map(
+    (name) =>
+      `Write outage, ${name.length <= widths.brief - 2 ? name.replaceAll(" ", blank) : name}`,
+  );
+  const kinds = Object.keys(plan.failureRates ?? {}).join(", ");
+  const notes = [
+    describeFailedChecks(matrix),
+    brief.notes,
+    yearly.length > 0
+      ? `The yearly figure assumes independent faults. It counts only outages, and only the faults with a rate: ${kinds}.`
+      : [],
+    (plan.brief ?? plan).notes,
+  ].flat();
+  return {
+    tables: splitGrid({ ...brief, columns, rows: [...brief.rows, ...yearly] }, columnsPerTable),
+    lines: [...(plan.brief ? [["setup", plan.brief.setup] as const] : []), ...notes.map(toNote)],
+  };
+}
+
+/** Gives each distinct reason for a cell's "check failed" or "check undecided". */
+function describeFailedChecks({ cells, columns }: FaultMatrix): readonly string[] {
+  const failed = cells.filter(({ verdict, reason }) => verdict !== "holds" && reason);
+  return [...groupBy(failed, ({ reason }) => reason!)].map(([reason, [first, ...others]]) => {
+    const column = columns.length > 1 ? ` for "${first!.column}"` : "";
+    const more = others.length > 0 ? ` (and ${countOf(others.length, "more cell")})` : "";
+    return `${verdictSymbols[first!.verdict]} ${first!.row}${column}${more}: ${reason}`;
+  });
+}
+
+/** Every deployment matters equally, so those that do not fit get further tables. */
+function splitGrid(grid: Scorecard, size: number): readonly Scorecard[] {
+  return Array.from({ length: Math.ceil(grid.columns.length / size) }, (_, index) => {
+    const range = [index * size, (index + 1) * size];
+    const rows = grid.rows
+      .map((row) => ({ ...row, cells: row.cells.slice(...range) }))
+      .filter(({ cells }) => cells.some(Boolean));
+    return { ...grid, columns: grid.columns.slice(...range), rows, wrapsNames: true };
+  }).filter(({ rows }) => rows.length > 0);
 }
 
 /** Lists the tables that depend on flags, whose values can be secrets, each with its file name. */

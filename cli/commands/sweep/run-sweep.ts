@@ -9,7 +9,6 @@ import { printable, printableJson } from "../../terminal/printable.ts";
 import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
 import { updateStoreIndex } from "../stored/store-index.ts";
 import { formatReproCommand } from "./failure-groups.ts";
-import { renderMatrixText } from "./matrix-output.ts";
 import { countPlannedRuns, type SweepPlan } from "./plan.ts";
 import { openRedisWorkers } from "./redis/redis-workers.ts";
 import { createResultsHeader } from "./results-file.ts";
@@ -26,15 +25,15 @@ import {
 import {
   createSweepFormatter,
   hasBriefOutput,
+  renderResultPaths,
   renderShrunkFailures,
-  renderTiming,
   type SweepFormatter,
 } from "./sweep-output.ts";
 import { renderSinglePage } from "./sweep-page.ts";
 import type { SweepRequest } from "./sweep-request.ts";
-import { collectStudy, renderSweepStudy, warnAboutMissingMetrics } from "./sweep-study.ts";
+import { collectStudy, createSweepLayout, warnAboutMissingMetrics } from "./sweep-study.ts";
 import { openLocalWorkers, type SweepWorkers } from "./sweep-workers.ts";
-import { createNewFailureRenderer } from "./terminal-output.ts";
+import { createNewFailureRenderer, renderSweepResults } from "./terminal-output.ts";
 
 /**
  * Performs the remaining runs of the plan, stores the results and prints the summary. An open-ended
@@ -76,8 +75,6 @@ async function openFolderIfWanted(io: Io, request: SweepRequest): Promise<SweepF
   });
 }
 
-const screenLines = 40;
-
 async function sweepInto(
   io: Io,
   folder: SweepFolder | undefined,
@@ -87,8 +84,8 @@ async function sweepInto(
 ): Promise<Summary> {
   const { jobs, redis, flags, isOpenEnded = false } = request;
   const printsDetails = !flags.json && !flags.quiet;
-  const header = printsDetails ? formatter.renderHeader() : "";
-  io.out.write(header);
+  // The blank line is printed now, because a failure may be reported before the results.
+  if (printsDetails) io.out.write(`${formatter.renderHeader().trimEnd()}\n\n`);
   // Workers cannot print the probes' notes. A matrix has its own faults and placement.
   for (const each of request.plan.matrix ? [] : request.requested)
     probePlacements(each, request.plan.manner.maxEvents);
@@ -128,19 +125,13 @@ async function sweepInto(
   if (page !== undefined) writePage(io, page, renderSinglePage(io.directory, results, study));
   const report = { plan, lines, summary, study, folder: stored, page };
   if (printsDetails) {
-    const findings = formatter.renderFindings(report) + renderTiming(io, report, timing);
-    const used = (header + findings + formatter.renderEnding(report)).split("\n").length;
-    // A failure takes three lines when it is found, and two when it is shrunk.
-    const maxLines = hasBriefOutput(request)
-      ? screenLines - used - (summary.broken > 0 ? 5 : 0)
-      : screenLines;
-    const screen = { paint: createPaint(io.out, io, flags.color), width: getOutputWidth(io.out) };
-    const options = { ...flags, ...screen, maxLines };
-    io.out.write(
-      (summary.matrix
-        ? renderMatrixText(summary.matrix, options)
-        : renderSweepStudy(plan, study, options)) + findings,
-    );
+    const [paint, width] = [createPaint(io.out, io, flags.color), getOutputWidth(io.out)];
+    const parts = [
+      createSweepLayout(plan, study, summary.matrix, { ...flags, paint, width }),
+      formatter.describeFindings(report),
+      { closing: renderResultPaths(io, request, report, timing) },
+    ];
+    io.out.write(renderSweepResults(parts, paint, width));
   }
   if (
     isOpenEnded &&

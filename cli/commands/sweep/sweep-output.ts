@@ -7,6 +7,7 @@ import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
 import { formatVersion, readVersion } from "../../process/version.ts";
 import { displayPath } from "../../run-store/store.ts";
 import type { Io } from "../../terminal/io.ts";
+import type { ResultLayout } from "../../terminal/layout.ts";
 import { printable } from "../../terminal/printable.ts";
 import {
   createPaint,
@@ -25,7 +26,7 @@ import type { Summary } from "./summary.ts";
 import type { SweepFolder, Timing } from "./sweep-folder.ts";
 import type { SweepRequest } from "./sweep-request.ts";
 import {
-  renderCheckSummary,
+  listCheckNotes,
   renderFailureGroups,
   renderScenarioTable,
   renderSweepVerdict,
@@ -45,7 +46,7 @@ export interface SweepReport {
 /** The parts of the output in which `sweep` and `run --seeds` differ. */
 export interface SweepFormatter {
   renderHeader(): string;
-  renderFindings(report: SweepReport): string;
+  describeFindings(report: SweepReport): ResultLayout;
   renderEnding(report: SweepReport): string;
   toJson(report: SweepReport, shrunk: readonly ShrunkGroup[]): object;
 }
@@ -57,16 +58,19 @@ export function createSweepFormatter(io: Io, request: SweepRequest): SweepFormat
   const isBrief = hasBriefOutput(request);
   return {
     renderHeader: () => renderHeader(io, request, paint),
-    renderFindings({ summary, lines }) {
-      return [
-        isBrief || (!flags.verbose && request.requested.some(({ generate }) => !generate))
-          ? renderCheckSummary(summary, lines, width)
-          : renderScenarioTable(summary, paint, width),
-        renderFailureGroups(summary, paint, isBrief),
-        summary.coverage ? formatCoverage(summary.coverage, summary.runs, width) : "",
-      ].join("");
+    describeFindings({ summary, lines }) {
+      const omitsTally =
+        isBrief || (!flags.verbose && request.requested.some(({ generate }) => !generate));
+      return {
+        tables: [
+          omitsTally ? "" : renderScenarioTable(summary, paint, width),
+          renderFailureGroups(summary, paint, isBrief),
+          summary.coverage ? formatCoverage(summary.coverage, summary.runs, width) : "",
+        ],
+        lines: omitsTally ? listCheckNotes(summary, lines) : [],
+      };
     },
-    renderEnding: ({ summary, study }) => renderSweepVerdict(summary, paint, study),
+    renderEnding: ({ summary, study }) => renderSweepVerdict(summary, paint, study, flags.quiet),
     toJson: ({ summary, folder }, shrunk) => ({
       ...summary,
       ...(folder && { store: displayPath(io, folder.path) }),
@@ -136,24 +140,27 @@ export function renderShrunkFailures(
     .join("");
 }
 
-export function renderTiming(
+/** The time that a search took shows how far it got. A study prints it only with `--verbose`. */
+export function renderResultPaths(
   io: Io,
+  request: SweepRequest,
   { folder, page, summary, study }: SweepReport,
   { seconds, runs }: Timing,
 ): string {
-  if (page !== undefined) return `\npage  ${printable(displayPath(io, page))}\n`;
+  if (page !== undefined) return `page  ${printable(displayPath(io, page))}\n`;
   if (folder === undefined) return "";
   const { path, journal } = folder;
   // The results leave out the runs of later seeds that were in progress when the search stopped.
   const discarded = Math.min(runs, journal.earlierRuns.length + runs - summary.runs);
   const note = discarded > 0 ? ` (${countText(discarded)} discarded when the search stopped)` : "";
   const rate = seconds > 0 ? `, ${plainText(runs / seconds)} per second` : "";
-  const lines: readonly Field[] = [
-    ["took", `${seconds.toFixed(1)} s for ${countOf(runs, "run")}${note}${rate}`],
-    ["results", displayPath(io, join(path, study ? "runs.csv" : "results.jsonl"))],
-    ["page", displayPath(io, join(path, "sweep.html"))],
-  ];
-  return `\n${renderFields(lines, getOutputWidth(io.out))}`;
+  const showsTime = !hasBriefOutput(request) || request.budget !== undefined || discarded > 0;
+  const locate = (name: string) => printable(displayPath(io, join(path, name)));
+  return [
+    showsTime ? `took     ${seconds.toFixed(1)} s for ${countOf(runs, "run")}${note}${rate}\n` : "",
+    `results  ${locate(study ? "runs.csv" : "results.jsonl")}\n`,
+    `page     ${locate("sweep.html")}\n`,
+  ].join("");
 }
 
 /** A "sometimes" property must be satisfied in at least one run. */

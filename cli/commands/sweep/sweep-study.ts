@@ -1,12 +1,15 @@
 /** Derives a sweep's study from its result lines, and prints it. */
 
+import type { FaultMatrix } from "../../../properties/fault-matrix/matrix-types.ts";
 import type { FormatReplay, Study } from "../../../properties/results/study-result.ts";
 import { StudyCollector } from "../../../properties/study/collector.ts";
 import { findNearestName } from "../../../sim/parts/text/nearest.ts";
 import type { Io } from "../../terminal/io.ts";
+import type { ResultLayout } from "../../terminal/layout.ts";
 import { printable } from "../../terminal/printable.ts";
-import { renderStudy } from "../../terminal/study-text.ts";
+import { createStudyLayout } from "../../terminal/study-text.ts";
 import { formatReproCommand } from "./failure-groups.ts";
+import { createMatrixLayout } from "./matrix-output.ts";
 import type { SweepPlan } from "./plan.ts";
 import type { SeedLine } from "./seed-line.ts";
 
@@ -44,12 +47,18 @@ export const createReplayFormatter =
   (point, seed) =>
     formatReproCommand({ scenario: point.scenario, seed, variant: point }, plan);
 
-export const renderSweepStudy = (
+/** Returns the layout of a fault matrix or a study, which is empty if the sweep measured nothing. */
+export function createSweepLayout(
   plan: SweepPlan,
   study: Study | undefined,
-  options: Omit<Parameters<typeof renderStudy>[1], "formatReplay">,
-): string =>
-  study ? `${renderStudy(study, { formatReplay: createReplayFormatter(plan), ...options })}\n` : "";
+  matrix: FaultMatrix | undefined,
+  options: Omit<Parameters<typeof createStudyLayout>[1], "formatReplay">,
+): ResultLayout {
+  if (matrix) return createMatrixLayout(matrix, plan.matrix!, options);
+  return study
+    ? createStudyLayout(study, { formatReplay: createReplayFormatter(plan), ...options })
+    : {};
+}
 
 export function warnAboutMissingMetrics(io: Io, study?: Study, names: readonly string[] = []) {
   const known = study?.points.flatMap(({ metrics }) => Object.keys(metrics)) ?? [];

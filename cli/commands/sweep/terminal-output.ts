@@ -6,6 +6,7 @@ import { quoteCheckLabel } from "../../../properties/results/lead.ts";
 import type { Study } from "../../../properties/results/study-result.ts";
 import { countOf, countText, instantText } from "../../../sim/parts/text/number-text.ts";
 import { describeFailureRate, formatFailureRate } from "../../terminal/failure-rate.ts";
+import { type LabeledLine, type ResultLayout, renderLayout } from "../../terminal/layout.ts";
 import { printable } from "../../terminal/printable.ts";
 import { renderStudyOutcome } from "../../terminal/study-text.ts";
 import {
@@ -46,17 +47,27 @@ export function createNewFailureRenderer(paint: Paint): (line: SeedLine, replay:
 
 const maxCaveats = 3;
 
-/** Counts the passed checks and those that never ran. */
-export function renderCheckSummary(
-  summary: Summary,
-  seeds: readonly SeedLine[],
+/** Joins the parts of a sweep's results. They follow a blank line, and the verdict follows them. */
+export function renderSweepResults(
+  parts: readonly ResultLayout[],
+  paint: Paint,
   width: number,
 ): string {
-  const { evidence, groups, idle } = summary;
-  if (evidence === undefined) return "";
+  const tables = parts
+    .flatMap(({ tables = [] }) => tables)
+    .map((each) => (typeof each === "string" ? each.replace(/^\n/, "") : each));
+  const lines = parts.flatMap(({ lines = [] }) => lines);
+  const closing = parts.map(({ closing = "" }) => closing).join("");
+  return (renderLayout({ tables, lines, closing }, paint, width) + (closing ? "" : "\n")).slice(1);
+}
+
+/** Says what a passing verdict does not cover. */
+export function listCheckNotes(
+  { evidence }: Summary,
+  seeds: readonly SeedLine[],
+): readonly LabeledLine[] {
+  if (evidence === undefined) return [];
   const ran = new Set(evidence.checks.map(({ name }) => name));
-  const unmet = new Set([...groups, ...idle].map(({ property }) => property));
-  const passed = [...ran].filter((name) => !unmet.has(name));
   const unchecked = new Set(
     evidence.skipped.map(({ name }) => name).filter((name) => !ran.has(name)),
   );
@@ -64,15 +75,15 @@ export function renderCheckSummary(
   let dropped = 0;
   for (const { name, cause } of seeds[0]?.evidence?.skipped ?? [])
     if (cause === "modified-scenario" && unchecked.delete(name)) dropped += 1;
-  const caveats = describeCaveats(evidence, maxCaveats);
-  const counts = [
-    `${countText(passed.length)} as expected`,
-    unchecked.size > 0 && `${unchecked.size} never ran`,
-    dropped > 0 && `${dropped} skipped because the scenario was modified`,
-    evidence.faults === 0 && "no fault was injected",
-    "--verbose lists them",
-  ];
-  return renderFields([["checks", counts.filter(Boolean).join("; ")], ...caveats], width);
+  const gaps = [
+    unchecked.size > 0 && `${countOf(unchecked.size, "check")} never ran`,
+    dropped > 0 && `${countOf(dropped, "check")} skipped because the scenario was modified`,
+  ].filter(Boolean);
+  return [
+    ...(gaps.length > 0 ? [`${gaps.join("; ")} (see --verbose).`] : []),
+    ...(evidence.faults === 0 ? ["No fault was injected."] : []),
+    ...describeCaveats(evidence, maxCaveats).map(([, text]) => text),
+  ].map((text) => ["note", text]);
 }
 
 /** Renders one row per scenario, followed by the evidence. */
@@ -154,7 +165,12 @@ function renderGroup(
  * Renders the failure rate estimate ("with 95 % confidence, fewer than 0.30 % of all seeds fail a
  * check") and the verdict.
  */
-export function renderSweepVerdict(summary: Summary, paint: Paint, study?: Study): string {
+export function renderSweepVerdict(
+  summary: Summary,
+  paint: Paint,
+  study?: Study,
+  isQuiet = false,
+): string {
   const { verdict, sentence, runs, planned } = summary;
   const missingRuns = planned - runs;
   return [
@@ -162,7 +178,9 @@ export function renderSweepVerdict(summary: Summary, paint: Paint, study?: Study
       ? `${countText(missingRuns)} of ${countText(planned)} planned runs are not included in these results\n`
       : "",
     verdict === "unknown" ? "" : renderFailureRate(summary),
-    study ? renderStudyOutcome({ ...study, outcome: summary.outcome ?? study.outcome }, paint) : "",
+    study
+      ? renderStudyOutcome({ ...study, outcome: summary.outcome ?? study.outcome }, paint, isQuiet)
+      : "",
     renderVerdict(verdict, printable(sentence), paint),
   ]
     .map(normalizeSpaces)

@@ -1,0 +1,78 @@
+/** A study's table for the terminal, in which each varied value and each statistic has a column. */
+
+import { groupBy } from "../../sim/parts/collections/group-by.ts";
+import { lowerFirst } from "../outcome/findings.ts";
+import type { Scorecard, ScorecardCell, ScorecardRow } from "../outcome/scorecard.ts";
+import type { CellText, Study, StudyPoint } from "../results/study-result.ts";
+import {
+  describeCoverage,
+  describeGroup,
+  formatRowSuffix,
+  listColumns,
+} from "./study-scorecard.ts";
+import { formatCaseName } from "./study-wording.ts";
+
+const abbreviate = ({ text, brief }: CellText): string => brief ?? lowerFirst(text);
+
+/** A column whose median and worst value agree in every row is not split. */
+function listStatisticColumns(
+  study: Study,
+  shown: readonly StudyPoint[],
+  metrics: readonly string[],
+) {
+  return listColumns(study, metrics).flatMap(({ heading, describe }) => {
+    const spreads = shown.map(describe);
+    const isSplit = spreads.some((it) => it && abbreviate(it.median) !== abbreviate(it.worst));
+    return (isSplit ? (["median", "worst"] as const) : (["worst"] as const)).map((statistic) => ({
+      heading: isSplit ? `${heading}, ${statistic}` : heading,
+      cells: spreads.map((spread): ScorecardCell | undefined => {
+        if (spread === undefined) return undefined;
+        const text = abbreviate(spread[statistic]) + describeCoverage(spread, study.points);
+        // With the same tone, a narrow terminal keeps both statistics of a problem.
+        return { text, brief: text, tone: spread.worst.tone };
+      }),
+    }));
+  });
+}
+
+export function createBriefScorecard(
+  study: Study,
+  shown: readonly StudyPoint[],
+  metrics: readonly string[],
+): Scorecard {
+  const { points } = study;
+  const varied = Object.keys(study.vary);
+  const columns = listStatisticColumns(study, shown, metrics);
+  const byScenario = groupBy(points, ({ scenario }) => scenario);
+  const hasCases =
+    varied.length === 0 || shown.some((it) => formatCaseName(it, byScenario.get(it.scenario)!));
+  const entries = shown.map((point, index) => ({
+    ...point,
+    name: hasCases ? [point.label ?? point.case] : [],
+    suffix: formatRowSuffix(point),
+    results: columns.map(({ cells }) => cells[index]),
+  }));
+  const listValues = (some: readonly StudyPoint[]) =>
+    varied.map((key) => [...new Set(some.map(({ values }) => values[key] ?? "–"))]);
+  // A case takes one row if every combination of its values has the same results.
+  const merged = [
+    ...groupBy(entries, (it) => JSON.stringify([it.scenario, it.case])).values(),
+  ].filter(
+    (own) =>
+      hasCases &&
+      new Set(own.map((it) => JSON.stringify([it.name, it.suffix, it.results]))).size === 1 &&
+      own.length === listValues(own).reduce((product, { length }) => product * length, 1),
+  );
+  const rows = entries.flatMap((entry, index): ScorecardRow[] => {
+    const own = merged.find((each) => each.includes(entry)) ?? [entry];
+    if (own[0] !== entry) return [];
+    const { scenario, suffix, results } = entry;
+    const [name, ...values] = [...entry.name, ...listValues(own).map((each) => each.join(", "))];
+    const group = scenario !== entries[index - 1]?.scenario && describeGroup(scenario, points);
+    const cells = [...values.map((text) => ({ text, brief: text })), ...results];
+    return [{ name: name + suffix, cells, ...(group && { group }) }];
+  });
+  const [subject, ...keys] = hasCases ? ["Case", ...varied] : varied;
+  const headings = [...keys, ...columns.map(({ heading }) => heading)];
+  return { subject: subject!, columns: headings, keyColumns: keys.length, rows, notes: [] };
+}

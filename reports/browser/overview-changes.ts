@@ -16,9 +16,9 @@ const listFigures = (root: ParentNode) =>
     ),
   );
 
-/** Returns the elements of the setup and the answer, which contain only text. */
+/** Returns the elements of the answer, which contain only text. */
 const listLines = (root: ParentNode) =>
-  selectAll(".setup, .lesson p", root).map((line) => line.querySelector("b") ?? line);
+  selectAll(".lesson p", root).map((line) => line.querySelector("b") ?? line);
 
 /** If the sentences differ in length, marks everything between their common start and end. */
 function markWords(before: string, after: string): (string | Node)[] {

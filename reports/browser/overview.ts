@@ -1,6 +1,7 @@
 /** Reruns a scenario of the overview in a worker when one of its controls changes. */
 
 import { getById, readJson, selectAll } from "./dom.ts";
+import { readAddress, updateLinks, writeAddress } from "./overview-address.ts";
 import { markChanges } from "./overview-changes.ts";
 import { createWorkerClient, type WorkerClient } from "./playground-worker-client.ts";
 
@@ -29,16 +30,16 @@ const getSimulator = () => (simulator ??= startSimulator());
 /** The sections take turns, because a new worker would lose its compiled code. */
 let queue = Promise.resolve();
 
-const listParts = (root: ParentNode) => selectAll("[data-part]", root);
+const findResult = (root: ParentNode) => root.querySelector("[data-part]")!;
 
-function enableControls(panel: HTMLElement): void {
+/** Returns a function that shows the result of the selected values. */
+function enableControls(panel: HTMLElement): () => void {
   const section = panel.closest("section")!;
   const find = (selector: string) => panel.querySelector<HTMLElement>(selector)!;
   const [reset, status, alert] = [find("button"), find("[role=status]"), find("[role=alert]")];
   const inputs = selectAll<HTMLInputElement>("input", panel);
   const source = readJson(`${section.id}-source`);
   const results = new Map<Selection, string>([["", section.innerHTML]]);
-  const playground = section.querySelector<HTMLAnchorElement>("a.primary");
   let shown: Selection = "";
   let isRunning = false;
 
@@ -67,13 +68,11 @@ function enableControls(panel: HTMLElement): void {
     const template = document.createElement("template");
     template.innerHTML = results.get(selection)!;
     markChanges(section, template.content);
-    const parts = listParts(template.content);
-    for (const [index, part] of listParts(section).entries()) part.replaceWith(parts[index]!);
+    const open = selectAll("[data-fold][open]", section).map(({ dataset }) => dataset.fold);
+    for (const fold of selectAll("[data-fold]", template.content))
+      fold.toggleAttribute("open", open.includes(fold.dataset.fold));
+    findResult(section).replaceWith(findResult(template.content));
     shown = selection;
-    if (playground) {
-      const values = selection && `&set=${encodeURIComponent(selection)}`;
-      playground.hash = playground.hash.replace(/&set=.*|$/, values);
-    }
     section.toggleAttribute("data-changed", selection !== "");
     // The controls stay under the pointer, even if text above them has changed.
     scrollBy(0, panel.getBoundingClientRect().top - top);
@@ -83,10 +82,13 @@ function enableControls(panel: HTMLElement): void {
     const selection = readSelection();
     const isReady = results.has(selection);
     if (isReady && selection !== shown) show(selection);
+    updateLinks();
     section.toggleAttribute("data-running", !isReady);
     reset.hidden = selection === "";
     alert.textContent = error;
-    const answer = selectAll(".lesson p, .result p", section).map((line) => line.textContent);
+    const answer = selectAll(".lesson p, .result p, .case-note", section).map(
+      (line) => line.textContent,
+    );
     status.textContent = error ? "" : isReady ? answer.join(" ") : "Simulating…";
     if (!isReady) queue = queue.then(rerun);
   }
@@ -106,11 +108,15 @@ function enableControls(panel: HTMLElement): void {
     if (selection !== readSelection()) return;
     if (reply.error === undefined) return update();
     select(shown);
+    writeAddress(section.id);
     const settings = Object.entries(values).map((entry) => entry.join("="));
     update(`Cannot run ${settings.join(", ")}: ${reply.error}`);
   }
 
-  panel.addEventListener("change", () => update());
+  panel.addEventListener("change", () => {
+    update();
+    writeAddress(section.id);
+  });
   // `rerun` reports a failure to start.
   for (const type of ["pointerenter", "focusin"])
     panel.addEventListener(type, () => void getSimulator().catch(() => {}));
@@ -119,8 +125,21 @@ function enableControls(panel: HTMLElement): void {
     inputs[0]!.focus({ preventScroll: true });
     select("");
     update();
+    writeAddress(section.id);
   });
   panel.hidden = false;
+  return () => {
+    if (readSelection() !== shown || section.hasAttribute("data-running")) update();
+  };
 }
 
-if ("DecompressionStream" in window) selectAll(".try").forEach(enableControls);
+if ("DecompressionStream" in window) {
+  const updates = selectAll(".try").map(enableControls);
+  const followAddress = () => {
+    readAddress();
+    updateLinks();
+    for (const update of updates) update();
+  };
+  addEventListener("hashchange", followAddress);
+  followAddress();
+}

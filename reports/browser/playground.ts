@@ -309,3 +309,7 @@ enableTabs((tab) => {
   isLinkRead = true;
   followLink();
 });
+
+// An overview passes its own fragment as the query, so that the way back keeps its values.
+for (const link of selectAll<HTMLAnchorElement>("[data-page=overview-playground] a"))
+  link.hash = location.search.slice(1);

@@ -21,7 +21,7 @@ import { type Markup, markup } from "../text/escape.ts";
 export const clusterWidth = 400;
 
 export const clusterStyle = `${animationPictureStyle}
-.opening{display:flex;gap:12px 32px;align-items:flex-start}.opening>div{flex:1;min-width:0}.setup{margin-top:6px;font-size:14px;color:var(--soft)}
+.opening{display:flex;gap:12px 32px;align-items:flex-start}.opening>div{flex:1;min-width:0}
 .cluster{flex:0 1 ${clusterWidth}px;max-width:${clusterWidth}px;margin-top:8px}.cluster>svg{min-width:0;font-size:12px}.cluster figcaption{margin:4px 0 0;line-height:1.4}
 @media (max-width:900px){.opening{display:block}.cluster{margin-top:14px}}
 `;

@@ -20,3 +20,30 @@ testRule(
     ["5", ['"1" data-default', '"2"', '"5" checked']],
   ],
 );
+
+testRule(
+  "a note follows the last control that has it",
+  (notes: readonly string[]) => {
+    const control = { value: "1", default: "1", values: ["1"] };
+    const controls = notes.map((note, at) => ({
+      ...control,
+      name: `c${at}`,
+      label: `c${at}`,
+      note,
+    }));
+    return listMatches(
+      renderControls(createRun([], { controls }), "s-").markup,
+      /<(?:legend|p [^>]*)>(.*?)</g,
+    );
+  },
+  [
+    [
+      ["<b>", ""],
+      ["c0", "&lt;b&gt;", "c1"],
+    ],
+    [
+      ["Same.", "Same."],
+      ["c0", "c1", "Same."],
+    ],
+  ],
+);

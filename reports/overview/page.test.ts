@@ -23,13 +23,13 @@ const opening = /<(?:h2|p|p class="(?:eyebrow|setup|finding)")>(.*?)<\/(?:p|h2)>
 const lesson = { ...subject(), explanation: "Why.", cause: "The cause." };
 
 testRule(
-  "a section opens with its question, setup and answer",
+  "a section opens with its question, answer and setup",
   (run: OverviewRun) => section(run, opening).join(" | "),
   [
     [create(subject()), "demo | Sync was slower."],
     [
       create({ ...lesson, question: "Is it slow?", setup: { systems: [], text: "Three nodes." } }),
-      "demo | Is it slow? | Three nodes. | The sentence. | The cause.",
+      "demo | Is it slow? | The sentence. | The cause. | Three nodes.",
     ],
     [create({}, {}, losing({ missing: 2 })), /^demo \| .*2 writes lost/],
   ],
@@ -43,12 +43,13 @@ testRule("a section offers only the links and commands that it has", section, [
   [create(), actions, [""]],
   [create(lesson), actions, ["No check failed."]],
   [create({}, { file }), actions, ["Save the scenario file"]],
-  [create({}, { file, source: {} }), actions, ["Save the original scenario file"]],
+  [create({}, { file, isFileOriginal: true }), actions, ["Save the original scenario file"]],
   [
     create({}, { report: "r.html", playground: "p.html" }),
     /href="(.*?)"/g,
     ["r.html#case-1", "p.html", "r.html"],
   ],
+  [create({}, { playground: "p.html" }), /href="([^"]*)">Open the report/g, ["p.html"]],
   [create(), /href="(.*?)"/g, []],
   [create(), code, ["quorate run demo"]],
   [create({}, { file, report: "r.html" }), code, ["a &lt; b"]],

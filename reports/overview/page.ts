@@ -9,6 +9,8 @@ import {
   summarizeRuns,
 } from "../../properties/outcome/run-summary.ts";
 import type { ScorecardCell } from "../../properties/outcome/scorecard.ts";
+import { listAuthoredCaseNotes } from "../../properties/results/authored-notes.ts";
+import { getCaseLabel } from "../../properties/results/lead.ts";
 import type { RunResult } from "../../properties/results/run-result.ts";
 import { patternSheet } from "../drawing/patterns.ts";
 import { renderPlainPage } from "../layout/html-page.ts";
@@ -31,6 +33,8 @@ export interface OverviewRun {
   readonly report?: string | undefined;
   /** Absent for a scenario in code. */
   readonly file?: { readonly name: string; readonly text: string } | undefined;
+  /** The file lacks the values that this run was given. */
+  readonly isFileOriginal?: boolean;
   /** The relative URL that opens the file in the playground. */
   readonly playground?: string | undefined;
   /** The data from which the simulator reruns the scenario. Without it, there are no controls. */
@@ -42,9 +46,10 @@ html{scroll-padding-top:0}h1.question{font-size:27px}
 .contents{display:flex;flex-wrap:wrap;gap:6px;margin:10px 0 0;padding:0;list-style:none}.contents a{display:block;padding:3px 12px;font-size:13px;font-weight:650;text-decoration:none;color:var(--ink);background:var(--raised);border:1px solid var(--hair);border-radius:15px;overflow-wrap:anywhere}.contents a:hover{border-color:var(--ok)}
 .scenario{margin-top:28px;padding-top:20px;border-top:1px solid var(--hair);overflow-wrap:anywhere}.scenario>.eyebrow{margin-bottom:0}.scenario>h2{font-size:22px}.scenario .announced{margin:8px 0;padding:4px 20px;font-size:13px}
 .lesson{margin-top:10px;padding:10px 18px;background:var(--raised);border-left:5px solid var(--ok);border-radius:3px}.lesson p:first-child{font-size:17px;line-height:1.4}.lesson p+p{margin-top:3px}
+.case-note,.setup{margin-top:10px;font-size:14px}.setup dl{margin:0}.setup dt{margin-top:8px;font-weight:650}.setup dd{margin:0;color:var(--soft)}
 .picture{margin:16px 0 12px}.picture>h3,.picture .lead h2{font-size:13px;font-weight:400;color:var(--soft)}.picture section{margin-top:0}.picture .key-list{margin:2px 0 0;gap:2px 10px}.picture .key-list li{gap:4px}
 .charts{display:grid;grid-template-columns:repeat(var(--columns),minmax(0,1fr));gap:6px ${chartGap}px}.charts figure{margin-top:4px}.charts figcaption{margin-bottom:2px;font-size:15px}
-.actions{display:flex;flex-wrap:wrap;gap:8px;align-items:center;margin-top:12px}.actions .primary{color:var(--paper);background:var(--ok);border-color:var(--ok)}.actions span:not(.small){display:contents}.actions span{margin-left:6px}
+.actions{display:flex;flex-wrap:wrap;gap:8px;align-items:center;margin-top:12px}.actions .primary{color:var(--paper);background:var(--ok);border-color:var(--ok)}.actions span{margin-left:6px}
 .scenario pre{margin:8px 0;padding:10px 14px;white-space:pre-wrap;background:var(--raised);border-radius:3px}main>.replay{margin-top:36px}
 @media (max-width:900px){.charts{grid-template-columns:repeat(min(2,var(--columns)),minmax(0,1fr))}}
 @media (max-width:700px){h1.question{font-size:22px}.scenario>h2{font-size:19px}.lesson{padding:10px 12px}.lesson p:first-child{font-size:15px}.charts{grid-template-columns:minmax(0,480px)}.actions span{margin-left:0}}
@@ -86,6 +91,7 @@ export function renderOverview(
           }),
     }),
     markup`<nav aria-label="Scenarios"><ul class="contents">${contents}</ul></nav>`,
+    simulator && markup`<p role="alert" id="address-alert"></p>`,
     runs.map((run, index) => renderSection(run, `scenario-${index + 1}`, metrics)),
     markup`<p class="replay"><code>${replay}</code><span class="small soft">reproduces these runs exactly${ifChanged(", without your changes")}</span></p>`,
     simulator && renderSimulator(simulator),
@@ -93,25 +99,37 @@ export function renderOverview(
   return renderPlainPage(title, content, simulator && rerunScripts).markup;
 }
 
-/** A rerun replaces the elements with `data-part`. */
+/** A rerun replaces the element with `data-part`. */
 export function renderSection(run: OverviewRun, id: string, metrics?: readonly string[]): Markup {
-  const { result, picture, report, file, playground, source } = run;
+  const { result, picture, report, file, isFileOriginal, playground, source } = run;
   const scorecard = createBriefScorecard(result, metrics);
   const rows = scorecard.rows.map(({ link = "", ...row }) => ({
     ...row,
     cells: row.cells.map((cell) => cell && shortenCell(cell)),
     ...(report && { link: report + link }),
   }));
-  const reportLink = report && markup`<a class="button" href="${report}">Open the report</a>`;
+  const reportLink = report
+    ? markup`<a class="button" href="${report}">Open the report</a>`
+    : playground &&
+      markup`<a class="button" data-playground href="${playground}">Open the report</a>`;
   const command = markup`<p class="replay"><code>${result.replay}</code><span class="small soft">repeats this run, with fingerprint <span class="fingerprint">${result.fingerprint}</span>, and writes its report</span></p>`;
   return markup`<section class="scenario" id="${id}">${result.question && markup`<p class="eyebrow">${result.scenario}</p>`}<h2>${result.question || result.scenario}</h2>
 ${source && renderRerunPanel(result, id, source)}<div data-part>
-<div class="opening"><div>${result.setup && markup`<p class="setup">${result.setup.text}</p>`}${renderAnnouncements(result)}${renderRunAnswer(result)}${renderWarnings(result.cases)}</div>${trusted(picture.cluster)}</div>
+<div class="opening"><div>${renderAnnouncements(result)}${renderRunAnswer(result)}${renderWarnings(result.cases)}${renderSetup(result)}</div>${trusted(picture.cluster)}</div>
 <div class="picture">${embedFragment(trusted(picture.charts), `${id}-`, report)}</div>
-${renderScorecard({ ...scorecard, rows })}${!report && command}</div>
-<p class="actions">${playground && markup`<a class="button primary" href="${playground}">Change this scenario</a>`}<span data-part>${reportLink}</span>${file && markup`<a class="button" download="${file.name}" href="${toDataUrl(file.text)}">Save the ${source && markup`<span class="if-rerun">original </span>`}scenario file</a>`}<span class="small soft" data-part>${isLesson(result) && explainVerdict(result)}</span></p>
-${file && markup`<details><summary>Show ${file.name}</summary><pre><code>${file.text}</code></pre></details>`}</section>
+${renderScorecard({ ...scorecard, rows })}${!report && command}
+<p class="actions">${playground && markup`<a class="button primary" data-playground href="${playground}">Change this scenario</a>`}${reportLink}${file && markup`<a class="button" download="${file.name}" href="${toDataUrl(file.text)}">Save the ${isFileOriginal && "original "}scenario file</a>`}<span class="small soft">${isLesson(result) && explainVerdict(result)}</span></p>
+${file && markup`<details data-fold="file"><summary>Show ${file.name}</summary><pre><code>${file.text}</code></pre></details>`}</div></section>
 `;
+}
+
+function renderSetup(result: RunResult): Markup | undefined {
+  const { setup, cases } = result;
+  if (setup === undefined) return undefined;
+  const entries = setup.cases?.map(
+    (text, index) => markup`<dt>${getCaseLabel(result, cases[index]!)}</dt><dd>${text}</dd>`,
+  );
+  return markup`<details class="setup" data-fold="setup"><summary>Setup${setup.summary && `: ${setup.summary}`}</summary>${entries ? markup`<dl>${entries}</dl>` : markup`<p>${setup.text}</p>`}</details>`;
 }
 
 /** Keeps a detail that qualifies the figure. The report has the others. */
@@ -123,5 +141,8 @@ function renderRunAnswer(result: RunResult): Markup {
   const [answer, ...reasons] = describeLesson(result) ?? [
     `${formatHeadline(describeOutcome(result))}.`,
   ];
-  return markup`<div class="lesson"><p><b>${answer}</b></p>${reasons.map((text) => markup`<p>${text}</p>`)}</div>`;
+  const notes = listAuthoredCaseNotes(result).map(
+    (text) => markup`<p class="case-note"><b>Note:</b> ${text}</p>`,
+  );
+  return markup`<div class="lesson"><p><b>${answer}</b></p>${reasons.map((text) => markup`<p>${text}</p>`)}</div>${notes}`;
 }

@@ -8,6 +8,7 @@ import {
   nameCapacityAnswer,
 } from "../../properties/outcome/outcome.ts";
 import { describeUncheckedInRun } from "../../properties/outcome/unchecked-expectations.ts";
+import { listAuthoredNotes } from "../../properties/results/authored-notes.ts";
 import { getExplanation } from "../../properties/results/capacity-result.ts";
 import { selectLeadCases } from "../../properties/results/lead.ts";
 import type { RecordedInputs } from "../../properties/results/run-inputs.ts";
@@ -55,6 +56,7 @@ export function describeRunAnswer(
   const details = [
     verdict !== "holds" && markup`<b class="unexpected ${verdict}">${note}</b>`,
     explanation,
+    ...listAuthoredNotes(result),
     capacity ? describeUncheckedInRun(result.cases).trim() || undefined : explainVerdict(result),
     result.capacity?.caseName !== undefined &&
       `${capitalizeFirst(nameCapacityAnswer(result))}: ${result.capacity.sentence}`,

@@ -1,6 +1,7 @@
 /** Extracts what the site's own pages show of a run or a comparison. */
 
 import { describeOutcome } from "../../properties/outcome/outcome.ts";
+import { listAuthoredNotes } from "../../properties/results/authored-notes.ts";
 import type { Comparison } from "../../properties/results/comparison-result.ts";
 import { selectLeadCases } from "../../properties/results/lead.ts";
 import type { RunRecording, RunResult } from "../../properties/results/run-result.ts";
@@ -19,7 +20,10 @@ export function createRunExcerpt(
   name: string,
   hasPicture: boolean,
 ): RunExcerpt {
-  const { scenario, question, verdict, sentence, cause = "", replay } = recording.result;
+  const { scenario, question, verdict, sentence, replay } = recording.result;
+  const cause = [recording.result.cause ?? [], listAuthoredNotes(recording.result)]
+    .flat()
+    .join(" ");
   const { label, tone, caseLabel } = describeOutcome(recording.result);
   return {
     ...{ name, scenario, question, verdict, sentence, cause, replay },

@@ -87,6 +87,15 @@ export function splitCases(
 /** A position in a list means something else in a case that has its own list. */
 const isOverride = (path: string): boolean => !/^(cases|systems)\b|\.\d+(\.|$)/.test(path);
 
+/** Lists the values of a demonstration's cases that an edit of the path replaces too. */
+export function listReplacedPaths(document: ParsedDocument, path: string): readonly string[] {
+  const { cases, demonstration } = new Entry(document).fields(scenarioFileSchema);
+  if (!cases || !demonstration?.value || !isOverride(path)) return [];
+  return cases
+    .items("a list", limits.cases)
+    .flatMap((entry) => findInCase(entry, path.split("."))?.join(".") ?? []);
+}
+
 /** If every case replaces the file's value, returns the position of the first case's value. */
 function findReplacement(cases: readonly Entry[], path: Path): Path | undefined {
   const found = cases.map((entry) => findInCase(entry, path));

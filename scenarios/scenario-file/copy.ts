@@ -26,8 +26,7 @@ import { findBoundedMetric } from "./expect/metrics.ts";
  * @param text a valid scenario file
  */
 export function copyScenarioFile(text: string): string {
-  const document = parseDocument(text.replaceAll("\u00a0", " "), { merge: true });
-  const original = document.toJS({ maxAliasCount: -1 }) as JsonObject;
+  const { document, original } = parseForEditing(text);
   if (!original.demonstration) return text;
   const listKey = original.cases === undefined ? "systems" : "cases";
   const runs = toList(original[listKey]);
@@ -49,7 +48,28 @@ export function copyScenarioFile(text: string): string {
     list.items = list.items.filter((_, index) => positions[index] !== undefined);
   }
   const before = isSeq(list) ? { ...original, ...remaining } : original;
-  updateNode(document, document.contents, before, copy);
+  return formatEdited(document, before, copy, targets);
+}
+
+/** Returns a file with other data, and with the comments and style of its unchanged parts. */
+export function rewriteScenarioFile(text: string, data: JsonObject): string {
+  if (tryParseJson(text) !== undefined) return `${JSON.stringify(data, undefined, 2)}\n`;
+  const { document, original } = parseForEditing(text);
+  return formatEdited(document, original, data, resolveAliases(document));
+}
+
+function parseForEditing(text: string) {
+  const document = parseDocument(text.replaceAll("\u00a0", " "), { merge: true });
+  return { document, original: document.toJS({ maxAliasCount: -1 }) as JsonObject };
+}
+
+function formatEdited(
+  document: Document,
+  before: JsonObject,
+  after: JsonObject,
+  targets: ReadonlyMap<Alias, Node>,
+): string {
+  updateNode(document, document.contents, before, after);
   repairAliases(document, targets);
   return removeListPadding(document.toString({ lineWidth: 0 }));
 }

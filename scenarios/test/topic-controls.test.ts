@@ -1,4 +1,4 @@
-/** Every combination of the topics' listed values holds, and its answer is true. */
+/** Every combination of the topics' listed values holds, and its answer is short and true. */
 
 import test from "ava";
 import { describeCap } from "../../properties/outcome/case-cells.ts";
@@ -17,7 +17,7 @@ import type { Scenario } from "../engine/scenario.ts";
 import { simulate } from "../engine/testing/simulate.ts";
 
 type Values = Readonly<Record<string, string>>;
-/** By the sentence of the answer that the condition supports. */
+/** By the sentence of the answer or of a note that the condition supports. */
 type Claims = (values: Values, cases: readonly CaseResult[]) => Record<string, boolean>;
 
 const read = (result: CaseResult | undefined, metric: string) =>
@@ -33,6 +33,8 @@ const topics: readonly (readonly [Scenario, Claims])[] = [
         // The lease and the silence both began with the last heartbeat, and detection has jitter.
         "the longer wait decides": excess > -500 && excess < 1_000,
         "pre-vote prevents elections": preVote === "off" || !read(cutOff, "electionsStarted"),
+        "without it, the follower starts elections":
+          preVote === "on" || read(cutOff, "electionsStarted") > 0,
       };
     },
   ],
@@ -66,6 +68,9 @@ const topics: readonly (readonly [Scenario, Claims])[] = [
       "synchronous updates lag too": read(crashed, "indexLagMax") > 1_000,
       "only synchronous updates delay writes":
         read(crashed, "writesServed") < 1 === (updates === "synchronous"),
+      "a note names the shortened queue": /shortened queue/.test(provisioned!.note!),
+      "a note has the lasting share of an overload":
+        /lasting load/.test(provisioned!.note!) === Number(indexWcu) < 27,
       "a healthy GSI is close": read(healthy, "indexLagP50") < 20,
     }),
   ],
@@ -99,12 +104,17 @@ for (const [topic, listClaims] of topics)
         const texts = [
           run.sentence,
           run.explanation,
+          run.setup!.summary!.replaceAll("\u00a0", " "),
           ...run.cases.map(({ label }) => label),
         ].join();
-        // The setup line names the length of the partition.
+        const answer = `${run.sentence} ${run.cause}`;
+        t.truthy(run.explanation, context);
+        t.true(answer.split(/\s+/).length <= 40, context);
+        // A control with a note is explained there, and not in the answer.
+        const noted = run.controls!.flatMap(({ name, note }) => (note ? name : []));
         for (const [name, word] of Object.entries(values))
           t.true(
-            name === "partition" || texts.includes(formatValue(word)),
+            noted.includes(name) || texts.includes(formatValue(word)),
             `${name} in ${context}`,
           );
         for (const [claim, isTrue] of Object.entries(listClaims(values, run.cases)))

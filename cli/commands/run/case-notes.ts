@@ -21,10 +21,10 @@ import {
 import { findEarlyStop, toneSymbols } from "../../../properties/outcome/outcome.ts";
 import { describeThrottlingCauses } from "../../../properties/outcome/throttling-text.ts";
 import { listTopologyRows } from "../../../properties/outcome/topology-text.ts";
+import { listAuthoredNotes } from "../../../properties/results/authored-notes.ts";
 import { getCaseLabel } from "../../../properties/results/lead.ts";
 import { getMetrics, toStandardMetric } from "../../../properties/results/metric-aliases.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
-import { groupBy } from "../../../sim/parts/collections/group-by.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
 import type { LabeledLine } from "../../terminal/layout.ts";
 import { describeLateRecovery } from "./check-summary.ts";
@@ -125,16 +125,9 @@ export function listCaseNotes(result: RunResult, omitsTopology = false): readonl
 
 /** Lists the warnings, and the author's notes on the cases and on the controls that were changed. */
 export function listRunNotes(result: RunResult): readonly LabeledLine[] {
-  const { cases, controls = [] } = result;
-  const caseNotes = [...groupBy(cases, ({ note }) => note ?? "")].map(([note, own]) =>
-    note && own.length < cases.length
-      ? `${own.map((each) => getCaseLabel(result, each)).join("; ")}: ${note}`
-      : note,
-  );
   return [
-    ...listWarnings(cases).map((text) => `warning: ${text}`),
-    ...caseNotes,
-    ...controls.map((each) => each.value !== each.default && each.note),
+    ...listWarnings(result.cases).map((text) => `warning: ${text}`),
+    ...listAuthoredNotes(result),
     describeLateRecovery(result),
   ].flatMap((text) => (text ? [["note", text] as const] : []));
 }

@@ -4,6 +4,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
 import { labLimits } from "../../../reports/browser/lab-protocol.ts";
+import { addControlValues } from "../../../reports/overview/controls.ts";
 import { type OverviewRun, renderOverview } from "../../../reports/overview/page.ts";
 import { getPlaygroundLink } from "../../../reports/site/layout.ts";
 import { copyScenarioFile } from "../../../scenarios/scenario-file/copy.ts";
@@ -46,6 +47,7 @@ export async function writeOverviewPage(
     picture,
     report,
     source: simulator ? sources[index] : undefined,
+    isFileOriginal: Boolean(result.changes?.length),
     file: texts[index] && { ...texts[index], text: copyScenarioFile(texts[index].text) },
   }));
   const inputs = requests.flatMap(({ scenario, parameters }) =>
@@ -53,10 +55,15 @@ export async function writeOverviewPage(
   );
   // Links encode a file's text, so its paths are shortened first.
   const [runs, replay] = shortenPaths([withFiles, command] as const, io.directory, inputs);
-  const links = runs.map(linkPlayground);
+  const links = runs.map((run, at) => linkPlayground(run, requests[at]!));
   const isAlone = typeof files === "string";
   const playground = !isAlone && links.some(Boolean) ? renderPlayground(io, files.root) : undefined;
-  const linked = runs.map((run, at) => (playground ? { ...run, playground: links[at] } : run));
+  const linked = runs.map((run, at) => {
+    const link = playground && links[at];
+    if (!link) return run;
+    const source = run.source && { ...run.source, playground: link };
+    return { ...run, source, playground: addControlValues(link, source?.parameters.changes ?? {}) };
+  });
   const page = renderOverview(linked, replay, requests[0]!.flags.metrics, simulator);
   if (isAlone) return writePage(io, files, page);
   const pages = [
@@ -74,9 +81,13 @@ async function readScenarioFile(io: Io, { scenario }: RunRequest): Promise<Overv
   return text === undefined ? undefined : { name: `${scenario.name}.yaml`, text };
 }
 
-/** A run that flags have changed gets no link, because its file would give another result. */
-function linkPlayground({ result, file }: OverviewRun): string | undefined {
-  if (file === undefined || result.changes?.length) return undefined;
+/** A link can carry the values of controls. After any other change, it would give another result. */
+function linkPlayground(
+  { result, file, source }: OverviewRun,
+  { parameters }: RunRequest,
+): string | undefined {
+  if (file === undefined || parameters.changes.bug || (result.changes?.length && !source))
+    return undefined;
   if (!canOpenInLab(file.text)) return undefined;
   const link = getPlaygroundLink(file.text, result.seed, "file");
   return link.length <= labLimits.linkCharacters ? link : undefined;

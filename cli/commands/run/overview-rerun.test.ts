@@ -1,11 +1,13 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import test, { type ExecutionContext } from "ava";
 import type { RunResult } from "../../../properties/results/run-result.ts";
 import { checkBothLayouts, openBrowser, openPage } from "../../../reports/browser.test-helper.ts";
 import { coreScenarios } from "../../../scenarios/catalog/core-scenarios.ts";
 import { listVariants } from "../../../scenarios/engine/overrides/variants.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
+import { settle } from "../site/playground/lab.test-helper.ts";
 import { rerunSection } from "./overview-rerun.ts";
 
 const plain = "systems: dynamodb\nworkload: { rate: 20/s }\nduration: 1s\n";
@@ -17,10 +19,12 @@ question: "${hostile}"
 controls:
   rate:
     label: "${hostile}"
+    note: "${hostile}"
     set: workload.rate
     values: { slow: 20/s, "<b>fast": 40/s, invalid: never }
 `,
   "other.yaml": `${plain}controls: { rate: { set: workload.rate, values: [20/s, 40/s] } }`,
+  "mongo.yaml": `${plain.replace("dynamodb", "mongodb")}controls: { wait: { set: electionTimeoutMillis, values: [30s] } }`,
   "table.json": JSON.stringify({
     Table: {
       TableName: "orders",
@@ -41,6 +45,7 @@ function openCli(t: ExecutionContext) {
     return JSON.parse(out);
   }
   return {
+    directory,
     getFingerprint: async (...words: readonly string[]): Promise<string> =>
       (await run([...words, "--no-report"])).fingerprint,
     async writeOverview(...words: readonly string[]) {
@@ -52,6 +57,7 @@ function openCli(t: ExecutionContext) {
 }
 
 const id = "scenario-1";
+const readFingerprint = (html: string) => /"fingerprint">(\w+)/.exec(html)?.[1] ?? html;
 const readSource = (html: string) => JSON.parse(/id="scenario-1-source">(.*?)</.exec(html)![1]!);
 
 /**
@@ -78,8 +84,82 @@ for (const [name, rate] of [
     t.is(readResult(section), readResult(changed.html));
     t.true(section.includes(`<code>${changed.runs[0]!.replay}</code>`));
     t.true(section.includes(changed.runs[0]!.fingerprint));
-    t.notRegex(section, /href="(?!#)/);
+    t.notRegex(section, /href="(?!#|data:|playground)/);
   });
+
+test("the file that a rerun offers repeats it without flags", async (t) => {
+  const { writeOverview, getFingerprint, directory } = openCli(t);
+  for (const [name, values] of [
+    ["gsi-lag", { indexWcu: "5", updates: "synchronous" }],
+    ["rate.yaml", { rate: "<b>fast" }],
+    ["mongo.yaml", { wait: "30s" }],
+  ] as const) {
+    const { html } = await writeOverview(name, "plain.yaml");
+    const section = await rerunSection({ id, source: readSource(html), values });
+    writeFileSync(
+      join(directory, "saved.yaml"),
+      /base64,([^"]*)">Save/.exec(section)![1]!,
+      "base64",
+    );
+    t.is(await getFingerprint("saved.yaml"), readFingerprint(section), name);
+  }
+});
+
+test("a changed overview can be reloaded, shared and saved [needs chromium]", async (t) => {
+  const { writeOverview, getFingerprint, directory } = openCli(t);
+  await writeOverview("leader-election", "other.yaml");
+  const expected = await getFingerprint("leader-election", "--seed", "7", "--set", "lease=4s");
+  const url = pathToFileURL(join(directory, "o/overview.html")).href;
+  const { page, errors } = await openPage(t, await openBrowser(t), "", { offline: true });
+  page.setDefaultTimeout(120_000);
+  const section = page.locator("#scenario-1");
+  const follow = (name: string) => page.getByRole("link", { name }).first().click();
+  async function assertChanged() {
+    t.is(await section.locator(".fingerprint").textContent(), expected);
+    t.true(await section.getByRole("radio", { name: "4s" }).isChecked());
+  }
+  const waitForScroll = () =>
+    page.waitForFunction(`document.getElementById("scenario-2").getBoundingClientRect().top < 600`);
+
+  await page.goto(`${url}#scenario-2`);
+  await waitForScroll();
+  await section.locator(".setup summary").click();
+  await section.getByRole("radio", { name: "4s" }).click();
+  await assertChanged();
+  t.is(page.url(), `${url}#scenario-1&scenario-1.lease=4s`);
+  t.is(await section.locator(".setup dd:visible", { hasText: "leaderLease=4s" }).count(), 3);
+  await follow("other.yaml");
+  await waitForScroll();
+  await page.reload();
+  await assertChanged();
+  await waitForScroll();
+
+  for (const goBack of [() => page.goBack(), () => follow("Back to the overview")]) {
+    await follow("Open the report");
+    t.is(await settle(page), "");
+    t.is(await page.textContent("#lab-fingerprint"), expected);
+    await goBack();
+    await assertChanged();
+  }
+
+  const [download] = await Promise.all([
+    page.waitForEvent("download"),
+    follow("Save the scenario file"),
+  ]);
+  await download.saveAs(join(directory, download.suggestedFilename()));
+  t.is(await getFingerprint("leader-election.yaml"), expected);
+  await section.getByRole("button", { name: "Reset" }).click();
+  t.is(page.url(), `${url}#scenario-1`);
+
+  await page.goto(`${url}#scenario-1.lease=4s&scenario-2.rate=<b>&scenario-3.x=1`);
+  await assertChanged();
+  t.regex(
+    (await page.textContent("#address-alert"))!,
+    /^Ignored "scenario-2.rate=<b>".* one of 20\/s, 40\/s\. Ignored "scenario-3.x=1"/,
+  );
+  await checkBothLayouts(t, page);
+  t.deepEqual(errors, []);
+});
 
 test("a run has controls only if the page can repeat it", async (t) => {
   const { writeOverview } = openCli(t);
@@ -123,7 +203,6 @@ test("the five topics rerun by mouse and keyboard, from one file [needs chromium
     (await section.locator(".scorecard").textContent())!,
     /key in 1\sshard(?!s).*before: None/s,
   );
-  t.regex((await section.locator("mark").allTextContents()).join(""), /^1\sshard/);
   t.regex((await section.getByRole("status").textContent())!, /partition/);
   t.is(await section.locator("a[href*='report.html']").count(), 0);
   t.true(await page.getByText("Before your changes").isVisible());
@@ -134,9 +213,10 @@ test("the five topics rerun by mouse and keyboard, from one file [needs chromium
     await page.keyboard.press(key);
   await waitForCommand(/--set shards=5 --set rate=10\/s$/);
   t.is(await page.getAttribute(":focus", "value"), "10/s");
+  t.regex((await section.locator("mark").allTextContents()).join(""), /^10\/s/);
   t.is(page.workers().length, 1);
   await checkBothLayouts(t, page);
-  t.true(await section.getByRole("link", { name: "Save the original scenario file" }).isVisible());
+  t.true(await section.getByRole("link", { name: "Save the scenario file" }).isVisible());
 
   await section.getByRole("button", { name: "Reset" }).press("Enter");
   t.is(await section.locator(".lesson").textContent(), original);
@@ -176,7 +256,7 @@ const startWorker = `(async () => {
   const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip"));
   const worker = new Worker(URL.createObjectURL(await new Response(stream).blob()));
   window.rerun = (request) => new Promise((resolve) => {
-    worker.onmessage = ({ data }) => resolve(data.error ?? /"fingerprint">(\\w+)/.exec(data.value)[1]);
+    worker.onmessage = ({ data }) => resolve(data.error ?? data.value);
     worker.postMessage({ kind: "rerun", request });
   });
 })()`;
@@ -194,10 +274,11 @@ for (const name of coreScenarios)
         const request = JSON.stringify({ id, source: readSource(html), values });
         const flags = Object.entries(values).flatMap((entry) => ["--set", entry.join("=")]);
         const [inPage, expected] = await Promise.all([
-          page.evaluate(`rerun(${request})`),
+          page.evaluate<string>(`rerun(${request})`),
           getFingerprint(name, "--seed", "7", ...flags),
         ]);
-        t.is(inPage, expected, flags.join(" "));
+        t.is(readFingerprint(inPage), expected, flags.join(" "));
+        t.true(inPage.includes("Save the scenario file"), flags.join(" "));
       }
     },
   );

@@ -1,14 +1,24 @@
 /** Runs a scenario of an overview again with other values of its controls, in the page's worker. */
 
-import { renderSection } from "../../../reports/overview/page.ts";
+import { addControlValues } from "../../../reports/overview/controls.ts";
+import { type OverviewRun, renderSection } from "../../../reports/overview/page.ts";
 import { renderOverviewPicture } from "../../../reports/overview/picture.ts";
 import { addCatalogEntry, type CatalogEntry } from "../../../scenarios/catalog/catalog-file.ts";
 import { mergeIdenticalCases } from "../../../scenarios/engine/overrides/merge-cases.ts";
 import type { ScenarioOrigin } from "../../../scenarios/engine/overrides/variants.ts";
-import { runScenario } from "../../../scenarios/engine/run.ts";
+import { planRun, runScenario } from "../../../scenarios/engine/run.ts";
 import { listAnswerCases } from "../../../scenarios/engine/runner/evaluate/answer.ts";
+import type { Scenario } from "../../../scenarios/engine/scenario.ts";
+import { InputError } from "../../../scenarios/inputs/parsing.ts";
+import {
+  listSettleTimes,
+  writeControlValues,
+} from "../../../scenarios/scenario-file/control-values.ts";
+import { copyScenarioFile } from "../../../scenarios/scenario-file/copy.ts";
 import { parseScenarioFile } from "../../../scenarios/scenario-file/scenario-file.ts";
 import { type RunParameters, replayCommand } from "../../run-store/replay-command.ts";
+
+type Changes = RunParameters["changes"];
 
 /** The page contains this as JSON. */
 export interface RerunSource {
@@ -17,6 +27,8 @@ export interface RerunSource {
   /** Present for a named scenario. */
   readonly catalog?: CatalogEntry | undefined;
   readonly metrics?: readonly string[] | undefined;
+  /** The link that opens the unchanged file in the playground. */
+  readonly playground?: string | undefined;
 }
 
 interface RerunRequest {
@@ -29,11 +41,10 @@ interface RerunRequest {
 
 /** Returns the scenario's section as HTML. */
 export async function rerunSection({ id, source, values }: RerunRequest): Promise<string> {
-  const { parameters, file, catalog, metrics } = source;
+  const { parameters, playground, metrics } = source;
   const changes = { ...parameters.changes, ...values };
-  const readTable = (from: string) => file.tables.find((each) => each.from === from)!.described;
-  const parsed = await parseScenarioFile(file.text, { name: file.name, readTable }, changes);
-  const named = catalog ? addCatalogEntry(parsed.scenario, catalog) : parsed.scenario;
+  const parsed = await parseSource(source, source.file.text, changes);
+  const named = source.catalog ? addCatalogEntry(parsed, source.catalog) : parsed;
   const scenario = mergeIdenticalCases(named, changes);
   const { recording } = runScenario(scenario, {
     ...{ seed: parameters.seed, changes, mode: "fast" },
@@ -43,5 +54,38 @@ export async function rerunSection({ id, source, values }: RerunRequest): Promis
   // The controls show their own values. Such a run has no other changed setting.
   const result = { ...recording.result, replay, changes: [] };
   const picture = renderOverviewPicture(recording, listAnswerCases(scenario.answer, result.cases));
-  return renderSection({ result, picture }, id, metrics).markup;
+  const saved = await createChangedFile(source, parsed, changes);
+  const link = playground && addControlValues(playground, changes);
+  return renderSection({ result, picture, playground: link, ...saved }, id, metrics).markup;
+}
+
+async function parseSource({ file }: RerunSource, text: string, changes: Changes = {}) {
+  const readTable = (from: string) => file.tables.find((each) => each.from === from)!.described;
+  return (await parseScenarioFile(text, { name: file.name, readTable }, changes)).scenario;
+}
+
+/** Returns the original file instead if a file with these values would not give the same run. */
+async function createChangedFile(
+  source: RerunSource,
+  scenario: Scenario,
+  changes: Changes,
+): Promise<Pick<OverviewRun, "file" | "isFileOriginal">> {
+  const {
+    file,
+    catalog,
+    parameters: { seed },
+  } = source;
+  const name = catalog ? `${file.name}.yaml` : file.name.replace(/^.*[/\\]/s, "");
+  const hash = (each: Scenario, settings: Changes = {}) =>
+    planRun(each, { seed, settings, mode: "fast", record: false }).configHash;
+  try {
+    for (const values of [changes, { ...changes, ...listSettleTimes(scenario) }]) {
+      const text = writeControlValues(file.text, scenario, values, seed);
+      if (hash(await parseSource(source, text)) === hash(scenario, changes))
+        return { file: { name, text: copyScenarioFile(text) } };
+    }
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+  }
+  return { file: { name, text: copyScenarioFile(file.text) }, isFileOriginal: true };
 }

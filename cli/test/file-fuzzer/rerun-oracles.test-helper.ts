@@ -197,7 +197,10 @@ async function* checkCases({ file, cases, rerun }: FileRun): Complaints {
   const withCases = {
     ...shared,
     workload: { ...file.workload, rate: "7/s" },
-    cases: [{ name: "first", system }, own],
+    cases: [
+      { name: "first", system },
+      { ...own, note: "It sent {requests} requests." },
+    ],
     metrics: ["requests"],
     headline: "own",
     labels: { requests: "sent" },
@@ -213,6 +216,8 @@ async function* checkCases({ file, cases, rerun }: FileRun): Complaints {
   if (results[1]!.fingerprint !== fingerprint) yield "another fingerprint: as a case";
   const answer = `It sent ${measures.requests?.value.toLocaleString("en-US")} requests.`;
   if (verdict === "holds" && sentence !== answer) yield `wrong answer: ${sentence}`;
+  const notes = results.map(({ note }) => note);
+  if (notes[0] || (verdict === "holds" && notes[1] !== answer)) yield `wrong notes: ${notes}`;
 }
 
 /** Restores the file's rate with a control, and expects its run and its answer. */
@@ -222,12 +227,13 @@ async function* checkControl({ file, cases, rerun }: FileRun): Complaints {
   const controlled = {
     ...file,
     workload: { ...file.workload, rate: "7/s" },
-    controls: { pace: { set: "workload.rate", values: { own: rate } } },
+    controls: { pace: { set: "workload.rate", values: { own: rate }, note: "A note." } },
     answer: "The pace was {pace}.",
   };
   const { code, out, err } = await rerun("run", controlled, "--set", "pace=own", "--json");
   if (code > 2) return yield `exit code ${code}: ${err}`;
-  const { verdict, sentence, cases: results }: RunResult = JSON.parse(out);
+  const { verdict, sentence, controls, cases: results }: RunResult = JSON.parse(out);
+  if (controls?.[0]?.note !== "A note.") yield "no note: on a control";
   if (results.some(({ fingerprint }, index) => fingerprint !== cases[index]!.fingerprint))
     yield "another fingerprint: with a control";
   if (verdict === "holds" && sentence !== "The pace was own.") yield `wrong answer: ${sentence}`;

@@ -74,7 +74,7 @@ export const caseSchema = {
     name: text("The name of the case in JSON, in answer and in relativeTo."),
     label: text("Replaces the name for readers. {NAME} is the value of a control or a setting."),
     note: oneOrMore(
-      "A caveat that is shown below the table, in the same setups as answer.",
+      "A caveat about the case, which is shown in the same setups as answer.",
       noteText,
       noteText,
       limits.cases,

@@ -33,10 +33,12 @@ const phraseWidth = 27;
  * below the table, and any others that have a problem become a second table.
  */
 export function renderScorecardText(
-  { subject, columns, rows, keyColumns = 0, wrapsNames }: Scorecard,
+  scorecard: Scorecard,
   paint: Paint,
   width: number,
 ): string {
+  const { subject, columns, rows, keyColumns = 0, wrapsNames } = scorecard;
+  const { hasUnwrappedCells = false, requiredColumns = 0, sharedHeading } = scorecard;
   const measureNames = (max = Infinity) =>
     measureColumn(
       subject,
@@ -46,15 +48,20 @@ export function renderScorecardText(
   let names = measureNames(wrapsNames ? phraseWidth : Infinity);
   const all = columns.map((heading, index) => {
     const texts = rows.map(({ cells }) => formatCell(cells[index]));
-    return { index, texts, ...measureColumn(heading, texts, cellWidth) };
+    const maxWidth = hasUnwrappedCells ? width - names.width : cellWidth;
+    return { index, texts, ...measureColumn(heading, texts, maxWidth) };
   });
   // The symbols take two characters, and the last column needs no padding.
   const getSpare = (chosen: typeof all, first = names) =>
     chosen.reduce((rest, each) => rest - each.width, width - first.width);
+  const span = sharedHeading?.span ?? 0;
   const uniform =
     getSpare(all) >= 0 || rows.length < 2
       ? []
-      : all.slice(keyColumns).filter(({ texts }) => new Set(texts).size === 1);
+      : all.slice(keyColumns + span).filter(({ texts }) => new Set(texts).size === 1);
+  // A table of single values gives up only as many columns as it must, starting with the last.
+  const fitsWithout = (some: typeof all) => getSpare(all.filter((it) => !some.includes(it))) >= 0;
+  while (hasUnwrappedCells && uniform.length > 0 && fitsWithout(uniform.slice(1))) uniform.shift();
   const hasProblem = ({ index }: (typeof all)[number]) =>
     rows.some(({ cells }) => isProblem(cells[index]));
   const varied = all.filter((each) => !uniform.includes(each));
@@ -63,14 +70,14 @@ export function renderScorecardText(
   // Related columns are neighbors, so no problem overtakes another.
   for (const column of varied) {
     const fits = omitted.length === 0 && getSpare([...shown, column]) >= 0;
-    if (fits || shown.length <= keyColumns) shown.push(column);
-    else if (hasProblem(column)) omitted.push(column);
+    if (fits || shown.length < Math.max(keyColumns + 1, span)) shown.push(column);
+    else if (hasProblem(column) || column.index < requiredColumns) omitted.push(column);
   }
   // Every problem may still fit if cells wrap earlier, and columns of good results give way.
   const isGood = ({ index }: (typeof all)[number]) =>
     rows.some(({ cells }) => cells[index]?.tone === "good");
   for (const [maxCell, maxName] of narrowWidths) {
-    if (omitted.length === 0) break;
+    if (hasUnwrappedCells || omitted.length === 0) break;
     const narrow = varied
       .filter((each) => hasProblem(each) || (shown.includes(each) && !isGood(each)))
       .map((each) => ({ ...each, ...measureColumn(each.heading, each.texts, maxCell) }));
@@ -91,9 +98,7 @@ export function renderScorecardText(
   const lines = rows.map((row) => {
     const { name, group, absence, cells } = row;
     const values = shown.map(({ index }) => paintCell(cells[index], paint));
-    const heading = group
-      ? `\n${renderParagraph(`${group.name}: ${group.answer}`, width, paint.bold)}`
-      : "";
+    const heading = group ? renderGroupHeading(group, paint, width) : "";
     if (absence) return heading + indented(renderParagraph(`${name}: ${absence}`, width - 2));
     const text = wrapsNames ? wrapWithIndent(name, names.width) : name;
     return heading + getSymbol(row) + render([{ text }, ...values]).slice(1);
@@ -114,9 +119,11 @@ export function renderScorecardText(
         isMarked: false,
       })),
     notes: [],
+    hasUnwrappedCells,
+    requiredColumns: keyColumns + omitted.length,
   };
   return [
-    render(sized.map(({ heading }) => ({ text: heading, paint: paint.dim }))),
+    renderHeadings(sized, sharedHeading, paint),
     ...lines,
     note ? indented(renderParagraph(note, width - 2)) : "",
     omitted.length > 0 ? `\n${renderScorecardText(rest, paint, width)}` : "",
@@ -133,6 +140,36 @@ function wrapWithIndent(name: string, width: number): readonly string[] {
   }
   return lines;
 }
+
+function renderHeadings(
+  columns: readonly { readonly heading: string; readonly width: number }[],
+  shared: Scorecard["sharedHeading"],
+  paint: Paint,
+): string {
+  const cells = columns.map(({ heading, width }) => ({ text: [heading], width, paint: paint.dim }));
+  if (shared) {
+    const spanned = columns.slice(1, 1 + shared.span);
+    const line = spanned.map(({ heading, width }) => heading.padEnd(width, blank)).join("");
+    const text = [shared.text, line.slice(0, -2)];
+    cells.splice(1, shared.span, { text, width: line.length, paint: paint.dim });
+  }
+  return indented(
+    renderColumns(
+      [cells],
+      cells.map(({ width }) => width),
+    ),
+  );
+}
+
+/** A blank line separates groups that have their own answers. */
+const renderGroupHeading = (
+  { name, answer }: NonNullable<ScorecardRow["group"]>,
+  paint: Paint,
+  width: number,
+): string =>
+  answer === undefined
+    ? renderParagraph(name, width, paint.bold)
+    : `\n${renderParagraph(`${name}: ${answer}`, width, paint.bold)}`;
 
 const formatCell = (cell: ScorecardCell | undefined): string =>
   (cell?.brief ?? lowerFirst(cell?.text ?? "–")).replaceAll("\u00a0", blank);

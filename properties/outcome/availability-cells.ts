@@ -41,7 +41,7 @@ const findLongest = <Outage extends OutageFacts>(outages: readonly (Outage | und
     .filter((each) => each !== undefined)
     .sort((one, other) => getLength(other) - getLength(one))[0];
 
-const findLongestOutage = ({ outage, localOutage, minorityOutage }: CaseFacts) =>
+export const findLongestOutage = ({ outage, localOutage, minorityOutage }: CaseFacts) =>
   findLongest([outage, localOutage, minorityOutage]);
 
 /** Unlike the metric `longestOutage`, it includes a minority side. */

@@ -30,6 +30,10 @@ export function classifyCap(facts: CaseFacts): ScorecardCell | undefined {
     : { text: "neither", detail: "gave up both availability and consistency" };
 }
 
+/** For example, "gave up availability (CP)". Giving up both has no abbreviation. */
+export const formatTradeOff = ({ text, detail }: ScorecardCell): string =>
+  text === "neither" ? detail! : `${detail} (${text})`;
+
 export const formatCapLabel = (label: string): string =>
   label === "neither" ? "neither CP nor AP" : label;
 

@@ -8,7 +8,7 @@ import { getCaseFacts } from "../facts/stored-facts.ts";
 import type { CaseFacts } from "../results/case-facts.ts";
 import type { CaseResult } from "../results/run-result.ts";
 import type { LagFacts, RepairFacts } from "../results/table-facts.ts";
-import { classifyCap } from "./cap.ts";
+import { classifyCap, formatTradeOff } from "./cap.ts";
 import {
   describeAssumedSettings,
   describeBackfill,
@@ -46,7 +46,7 @@ export function listFindingRows(
   const [sides, maxSides] = [facts.sides ?? [], 2 * maxEntries];
   const cap = classifyCap(facts);
   const groups: readonly RowGroup[] = [
-    ["trade-off", cap ? [`${cap.detail} (${cap.text})`] : []],
+    ["trade-off", cap ? [formatTradeOff(cap)] : []],
     ...listThrottlingRows(facts),
     ["busiest", describeBusiestResource(facts)],
     ["replica lag", describeReplicaLag(facts)],

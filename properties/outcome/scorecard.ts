@@ -14,6 +14,12 @@ export interface Scorecard {
   readonly rows: readonly ScorecardRow[];
   /** Assumptions and omissions, as sentences. */
   readonly notes: readonly string[];
+  /** A narrow terminal continues in a second table instead of wrapping the cells. */
+  readonly hasUnwrappedCells?: boolean;
+  /** The number of leading columns that a narrow terminal shows even if they have no problem. */
+  readonly requiredColumns?: number;
+  /** In the terminal, a heading above the first `span` columns, whose own headings are single words. */
+  readonly sharedHeading?: { readonly text: string; readonly span: number };
 }
 
 export interface ScorecardRow {
@@ -22,7 +28,7 @@ export interface ScorecardRow {
   readonly detail?: string | undefined;
   readonly link?: string | undefined;
   /** Starts a group of rows, such as the variants of one case. */
-  readonly group?: { readonly name: string; readonly answer: string };
+  readonly group?: { readonly name: string; readonly answer?: string };
   /** One for each column. A cell is undefined if the run did not measure it. */
   readonly cells: readonly (ScorecardCell | undefined)[];
   /** Whether the terminal marks the row with ✖. By default, it does if a cell is bad. */

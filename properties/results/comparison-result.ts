@@ -124,6 +124,8 @@ export interface ComparedSetup {
   readonly faults: readonly FaultBand[];
   /** How the column departs from the scenario, as lowercase phrases. */
   readonly notes: readonly string[];
+  /** Those of the notes that only describe the table or the nodes. Omitted if none. */
+  readonly deploymentNotes?: readonly string[];
   /** Those of the notes that say how a read preference affects the read level. Omitted if none. */
   readonly readWarnings?: readonly string[];
 }

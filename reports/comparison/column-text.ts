@@ -47,6 +47,10 @@ export function describeSetup({
   return [parts.join("; "), ...notes, ...(missing === "" ? [] : [`left out: ${missing}`])];
 }
 
+/** Lists the notes that a reader needs even without the setup. */
+export const listSetupWarnings = ({ setup }: ComparedSystem): readonly string[] =>
+  setup?.notes.filter((note) => !setup.deploymentNotes?.includes(note)) ?? [];
+
 export const describeMissingFeatures = (features: ComparedSystem["missingFeatures"] = []): string =>
   features.map(({ reason }) => reason).join("; ");
 

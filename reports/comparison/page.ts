@@ -20,6 +20,7 @@ import { renderScorecard } from "../panels/scorecard-table.ts";
 import { type Markup, type MarkupPart, markup } from "../text/escape.ts";
 import { renderChart } from "../viewer/figure.ts";
 import { buildAvailabilityChart } from "./availability-chart.ts";
+import { groupByCap } from "./cap-groups.ts";
 import {
   checkResultLegend,
   findCheck,
@@ -69,7 +70,8 @@ function renderBanner(comparison: Comparison): Markup {
       ...describeExpectations(system.expectations?.filter(({ verdict }) => verdict !== "holds")),
     ].map((text) => markup`<p class="small"><b>${system.name}</b> ${text}.</p>`),
   );
-  const { headline: label, rows } = createScorecard(comparison);
+  const scorecard = createScorecard(comparison);
+  const { headline: label, rows } = scorecard;
   const unchecked = describeUnchecked(comparison.unchecked).trim();
   const tones = rows.flatMap(({ cells }) => cells.map((cell) => cell?.tone));
   const tone = (["bad", "degraded", "good"] as const).find((each) => tones.includes(each));
@@ -79,7 +81,7 @@ function renderBanner(comparison: Comparison): Markup {
     question: question || scenario,
     answer: { tone: tone ?? "unknown", label },
   });
-  return markup`<div id="scorecard">${header}${renderScorecard(createScorecard(comparison))}${expectations}${unchecked && markup`<p class="small">${unchecked}</p>`}</div>`;
+  return markup`<div id="scorecard">${header}${renderScorecard(groupByCap(scorecard, systems))}${expectations}${unchecked && markup`<p class="small">${unchecked}</p>`}</div>`;
 }
 
 function renderReplay(comparison: Comparison, replay: string): Markup {

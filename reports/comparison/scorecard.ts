@@ -3,7 +3,7 @@
 import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
 import { getMetricLabel } from "../../properties/metrics/metric-labels.ts";
 import { locateSides } from "../../properties/outcome/availability-cells.ts";
-import { withCapLabel } from "../../properties/outcome/cap.ts";
+import { formatTradeOff, withCapLabel } from "../../properties/outcome/cap.ts";
 import {
   describeCap,
   listStandardColumns,
@@ -21,18 +21,20 @@ import {
 import type { ComparedSystem, Comparison } from "../../properties/results/comparison-result.ts";
 import type { FaultBand, MeasuredCase } from "../../properties/results/run-result.ts";
 import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
-import { countOf, instantText } from "../../sim/parts/text/number-text.ts";
+import { countOf, lengthText } from "../../sim/parts/text/number-text.ts";
 import { groupBy } from "../statistics/collections.ts";
 import { describeFaultBand } from "../text/fault-descriptions.ts";
 import { describeMissingFeatures } from "./column-text.ts";
 import { formatSystemMetric } from "./metric-text.ts";
 
+interface ComparisonScorecard extends Scorecard {
+  readonly headline: string;
+  /** Those of the notes that do not describe the faults. */
+  readonly warnings: readonly string[];
+}
+
 /** Has the cells of `run`, and the share that each database served within one common deadline. */
-export function createScorecard({
-  systems,
-  deadline,
-  faults,
-}: Comparison): Scorecard & { readonly headline: string } {
+export function createScorecard({ systems, deadline, faults }: Comparison): ComparisonScorecard {
   const compared = systems.filter((each) => explainAbsence(each) === undefined);
   const results = compared.map(getColumnResult);
   const columns = listStandardColumns(results);
@@ -46,6 +48,13 @@ export function createScorecard({
   const labels = metrics.map((name) =>
     getMetricLabel(name, undefined, [{ deadline: deadline * 1_000 }]),
   );
+  const warnings = [
+    ...(columns.includes(standardColumns.throttling)
+      ? ["Throttling is not an outage, and only DynamoDB has capacity limits."]
+      : []),
+    ...listMissingFeatures(compared),
+    ...new Set(compared.flatMap(describeAssumption)),
+  ];
   return {
     headline: writeHeadline(compared),
     subject: "Database",
@@ -65,37 +74,39 @@ export function createScorecard({
         absence: explainAbsence(system),
       };
     }),
-    notes: [
-      ...describeFaults(faults),
-      ...locateSides(results),
-      ...(columns.includes(standardColumns.throttling)
-        ? ["Throttling is not an outage, and only DynamoDB has capacity limits."]
-        : []),
-      ...listMissingFeatures(compared),
-      ...new Set(compared.flatMap(describeAssumption)),
-    ],
+    notes: [...describeFaults(faults), ...locateSides(results), ...warnings],
+    warnings,
   };
 }
 
-const explainAbsence = ({ notComparable, result }: ComparedSystem): string | undefined =>
+export const explainAbsence = ({ notComparable, result }: ComparedSystem): string | undefined =>
   notComparable ? `Not compared, because ${notComparable}` : result && describeEarlyStop(result);
 
-/** Adds an asterisk to a violation that disappears when an assumed setting changes. */
+/** True if the column's violation disappears when an assumed setting changes. */
+export function dependsOnAssumption(
+  { control, checks }: ComparedSystem,
+  column: ScorecardColumn<MeasuredCase>,
+): boolean {
+  const { lost, consistency } = standardColumns;
+  const findColumn = (check: string) =>
+    checks.some(({ name, aspect }) => name === check && aspect === "loss") ? lost : consistency;
+  return control?.decides.some((check) => findColumn(check) === column) ?? false;
+}
+
 function markAssumption(
   cell: ScorecardCell | undefined,
   column: ScorecardColumn<MeasuredCase>,
-  { control, checks }: ComparedSystem,
+  system: ComparedSystem,
 ): ScorecardCell | undefined {
-  const { lost, consistency } = standardColumns;
-  const columns = control?.decides.map((check) =>
-    checks.some(({ name, aspect }) => name === check && aspect === "loss") ? lost : consistency,
-  );
-  return cell && isProblem(cell) && columns?.some((each) => each === column)
+  return cell && isProblem(cell) && dependsOnAssumption(system, column)
     ? { ...cell, text: `${cell.text}*`, brief: cell.brief && `${cell.brief}*` }
     : cell;
 }
 
-/** Names the databases, grouped by what they gave up. */
+/** A headline counts the databases if there are more, because the table names them. */
+const maxNamedSystems = 3;
+
+/** Says what the databases gave up. */
 function writeHeadline(systems: readonly ComparedSystem[]): string {
   if (systems.length === 0) return "None of these databases completed the workload.";
   const findings = systems.flatMap((system) =>
@@ -107,7 +118,17 @@ function writeHeadline(systems: readonly ComparedSystem[]): string {
     })),
   );
   const stated = findings.filter(({ text }) => text).sort((one, other) => one.rank - other.rank);
-  return [...groupBy(stated, ({ text }) => text)]
+  const groups = [...groupBy(stated, ({ text }) => text)];
+  if (
+    systems.length > maxNamedSystems &&
+    groups.some(([, { length }]) => length < systems.length)
+  ) {
+    const counts = groups.map(([text, { length }]) => `${length} ${text}`);
+    const assumed = systems.filter(({ control }) => control?.decides.length).length;
+    const caveat = assumed > 0 ? ` In ${assumed}, a violation depends on an assumption (*).` : "";
+    return `Of ${countOf(systems.length, "configuration")}, ${counts.slice(0, -1).join(", ")}, and ${counts.at(-1)}.${caveat}`;
+  }
+  return groups
     .map(([text, group]) =>
       group.length === systems.length && group.length > 2
         ? `All ${countOf(group.length, "configuration")} ${text}.`
@@ -128,7 +149,7 @@ function listSacrifices(result: MeasuredCase): readonly (string | undefined)[] {
   const hasFailures = requests?.failures.some(({ cause }) => cause !== "throttled");
   const isStale = staleness?.share || queries.some(({ stale }) => stale > 0);
   const tradeOffs = cap
-    ? [`${cap.detail}${cap.text === "neither" ? "" : ` (${cap.text})`}`, undefined]
+    ? [formatTradeOff(cap), undefined]
     : [
         findProblem(longestOutage, "had a write outage") ??
           findProblem(requestsFailed, hasFailures ? "failed requests" : "had degraded service") ??
@@ -182,13 +203,13 @@ function describeSettings(system: ComparedSystem): string {
 
 const maxListedFaults = 3;
 
-function describeFaults(faults: readonly FaultBand[]): readonly string[] {
+export function describeFaults(faults: readonly FaultBand[]): readonly string[] {
   const others = faults.length - maxListedFaults;
   const sentences = faults
     .slice(0, maxListedFaults)
     .map(
       (each) =>
-        `From ${instantText(each.from, 1)} to ${instantText(each.until, 1)}, ${describeFaultBand(each)}.`,
+        `From ${lengthText(each.from)} to ${lengthText(each.until)}, ${describeFaultBand(each)}.`,
     );
   return others > 0 ? [...sentences, `The run has ${countOf(others, "more fault")}.`] : sentences;
 }

@@ -6,6 +6,7 @@ import type { Comparison } from "../../properties/results/comparison-result.ts";
 import { selectLeadCases } from "../../properties/results/lead.ts";
 import type { RunRecording, RunResult } from "../../properties/results/run-result.ts";
 import { renderAnimation } from "../animation/animation-section.ts";
+import { groupByCap } from "../comparison/cap-groups.ts";
 import { createScorecard } from "../comparison/scorecard.ts";
 import { renderLeadSection } from "../lead/lead-section.ts";
 import { renderScorecard } from "../panels/scorecard-table.ts";
@@ -41,7 +42,7 @@ export const createComparisonExcerpt = (
   question: comparison.question,
   headline: createScorecard(comparison).headline,
   replay,
-  scorecard: renderScorecard(createScorecard(comparison)),
+  scorecard: renderScorecard(groupByCap(createScorecard(comparison), comparison.systems)),
 });
 
 function renderPicture(recording: RunRecording, name: string): Markup | undefined {

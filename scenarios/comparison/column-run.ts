@@ -162,6 +162,7 @@ export function runColumn(
       ...describeSetup(assembled, column),
       ...describeLevel(setup.scenario, column),
       notes,
+      ...(column.deploymentNotes.length > 0 && { deploymentNotes: column.deploymentNotes }),
       ...(readWarnings.length > 0 && { readWarnings }),
     },
     ...(findAssumedDelay(result.facts, "index") && { isIndexLagAssumed: true }),

@@ -44,6 +44,8 @@ export interface Column {
   readonly setup: Pick<Case, "table" | "lacks" | "drain" | "readsBackWrites">;
   /** How the column departs from the scenario, as lowercase phrases. */
   readonly notes: readonly string[];
+  /** Those of the notes that only describe the table or the nodes. */
+  readonly deploymentNotes: readonly string[];
   /** Why the system cannot run the workload. Absent if it can. */
   readonly obstacle?: string;
 }
@@ -92,6 +94,8 @@ export function setUpColumn(scenario: Scenario, contender: Contender): Column {
   );
   const setup = pickTableSetup(deployed);
   const fitted = contender.unlisted?.fitted;
+  const tableNotes = setup.table === undefined ? [] : [describeTable(setup.table)];
+  const nodeNotes = resized === undefined ? [] : [resized.reason];
   const obstacle =
     contender.obstacle ??
     workloads.flatMap((each) => explainUnsupported(each, system, level) ?? [])[0];
@@ -105,14 +109,15 @@ export function setUpColumn(scenario: Scenario, contender: Contender): Column {
     ownCase,
     setup,
     notes: [
-      ...(setup.table === undefined ? [] : [describeTable(setup.table)]),
+      ...tableNotes,
       ...(fitted ? [`${fitted}, because the default does not fit the file's nodes`] : []),
       ...(contender.unlisted?.lacksSettings
         ? ["the file's settings are not applied, because it does not list this system"]
         : []),
-      ...(resized === undefined ? [] : [resized.reason]),
+      ...nodeNotes,
       ...new Set(workloads.flatMap((each) => describeReplacedLevels(each, system, level))),
     ],
+    deploymentNotes: [...tableNotes, ...nodeNotes],
     ...(obstacle === undefined ? {} : { obstacle }),
   };
 }

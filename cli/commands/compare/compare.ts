@@ -92,7 +92,8 @@ const examples = formatExamples(
     command: "npx quorate compare cp-vs-ap --systems dynamodb,dynamo --seed 7",
     output: [
       "…",
-      "dynamodb gave up availability (CP). dynamo gave up consistency (AP).",
+      "Gave up availability (CP)",
+      "  dynamodb …",
       "…",
       "report: store/compare-cp-vs-ap/…",
       "…",

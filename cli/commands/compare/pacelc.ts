@@ -1,34 +1,34 @@
+import type { Scorecard } from "../../../properties/outcome/scorecard.ts";
 import { describeUnchecked } from "../../../properties/outcome/unchecked-expectations.ts";
 import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import type { TradeOff, TradeOffs } from "../../../properties/results/comparison-result.ts";
+import { groupRows } from "../../../reports/comparison/cap-groups.ts";
 import {
   describeControl,
   describeExpectations,
+  describeMissingFeatures,
   describeSetup,
+  listSetupWarnings,
 } from "../../../reports/comparison/column-text.ts";
 import {
   formatComparisonMetric,
   formatSystemMetric,
 } from "../../../reports/comparison/metric-text.ts";
+import { explainAbsence } from "../../../reports/comparison/scorecard.ts";
 import { summarizeTradeOff } from "../../../reports/comparison/trade-offs.ts";
+import { describeFaultBand } from "../../../reports/text/fault-descriptions.ts";
 import { decideComparison } from "../../../scenarios/comparison/expectations.ts";
 import { planTradeOffs } from "../../../scenarios/comparison/trade-offs.ts";
 import { countOf, lengthText } from "../../../sim/parts/text/number-text.ts";
 import { type ExitCode, exitCode } from "../../process/exit-code.ts";
 import type { Io } from "../../terminal/io.ts";
+import { type LabeledLine, renderLayout } from "../../terminal/layout.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
-import {
-  type Cell,
-  createPaint,
-  getOutputWidth,
-  renderColumns,
-  renderFields,
-  widestCell,
-} from "../../terminal/terminal.ts";
+import { createPaint, type Field, getOutputWidth, labelFirst } from "../../terminal/terminal.ts";
 import { systemToJson, toValues } from "./comparison-json.ts";
 import { type CompareRequest, formatCompareReplay } from "./request.ts";
 import { runColumns } from "./run-comparison.ts";
-import { renderColumnNotes, splitSystemName } from "./table.ts";
+import { mergeNotes, renderColumnNotes } from "./table.ts";
 
 /**
  * `--pacelc`: shows what each system gives up during a network partition (availability or
@@ -66,101 +66,117 @@ function tradeOffsToJson({ systems, baseline = {}, ...rest }: TradeOffs, replay:
   return { ...rest, baseline: toValues(baseline), systems: Object.fromEntries(entries), replay };
 }
 
-/** Splits a list such as "latency, consistency" into one item per line. */
-const splitIntoLines = (names: string): readonly string[] => names.split(/(?<=,) /);
+const runs = {
+  inCut: {
+    subject: "In a partition",
+    metrics: {
+      writeAvailabilityMinority: "Minority writes served",
+      readAvailabilityMinority: "Minority reads served",
+      writeAvailabilityMajority: "Majority writes served",
+      divergentKeys: "Divergent keys",
+    },
+  },
+  otherwise: {
+    subject: "Without faults",
+    metrics: {
+      writeLatencyP50: "Write p50",
+      readLatencyP50: "Read p50",
+      staleReads: "Stale reads",
+    },
+  },
+};
 
-type Column = readonly [head: string, text: (system: TradeOff) => Cell["text"]];
+const runNames = ["inCut", "otherwise"] as const;
+
+/** Groups the databases by what they gave up in one of the two runs. */
+function createTable({ systems, baseline }: TradeOffs, run: keyof typeof runs): Scorecard {
+  const { subject, metrics } = runs[run];
+  const rows = systems.map(({ name, [run]: system }) => ({
+    name: name + (system.control?.decides.includes("linearizable") ? "*" : ""),
+    cells: Object.keys(metrics).map((it) => ({ text: formatSystemMetric(system, it) ?? "–" })),
+    absence: explainAbsence(system),
+  }));
+  const getGroup = (index: number) =>
+    `Gave up ${summarizeTradeOff(systems[index]!, baseline)[run].replace(", ", " and ")}`;
+  const columns = Object.values(metrics);
+  return {
+    subject,
+    columns,
+    rows: groupRows(rows, getGroup),
+    notes: [],
+    hasUnwrappedCells: true,
+    requiredColumns: columns.length,
+  };
+}
 
 function renderText(
   io: Io,
-  { flags }: CompareRequest,
-  {
-    scenario,
-    requests,
-    requestsInCut = requests.count,
-    cut,
-    baseline,
-    systems,
-    unchecked,
-  }: TradeOffs,
+  { flags, seed }: CompareRequest,
+  results: TradeOffs,
   replay: string,
 ): string {
+  const { scenario, cut, baseline, systems, unchecked } = results;
   const [width, paint] = [getOutputWidth(io.out), createPaint(io.out, io, flags.color)];
-  const formatMetricCell = (summary: TradeOff["inCut"], name: string): string =>
-    formatSystemMetric(summary, name) ?? "–";
-  const formatSacrifices = (system: TradeOff, run: "inCut" | "otherwise") => {
-    const footnoteMark = system[run].control?.decides.includes("linearizable") ? "*" : "";
-    return splitIntoLines(`${summarizeTradeOff(system, baseline)[run]}${footnoteMark}`);
-  };
-  const columns: readonly Column[] = [
-    ["", ({ name }) => splitSystemName(name)],
-    ["in a partition gives up", (system) => formatSacrifices(system, "inCut")],
-    ["minority writes", ({ inCut }) => formatMetricCell(inCut, "writeAvailabilityMinority")],
-    ["minority reads", ({ inCut }) => formatMetricCell(inCut, "readAvailabilityMinority")],
-    ["majority writes", ({ inCut }) => formatMetricCell(inCut, "writeAvailabilityMajority")],
-    ["divergent keys", ({ inCut }) => formatMetricCell(inCut, "divergentKeys")],
-    ["normally gives up", (system) => formatSacrifices(system, "otherwise")],
-    ["write p50", ({ otherwise }) => formatMetricCell(otherwise, "writeLatencyP50")],
-    ["read p50", ({ otherwise }) => formatMetricCell(otherwise, "readLatencyP50")],
-    ["stale reads", ({ otherwise }) => formatMetricCell(otherwise, "staleReads")],
+  const details = flags.verbose
+    ? [
+        listDetails(results),
+        renderColumnNotes(systems, ({ inCut }) => describeSetup(inCut), paint, width),
+      ]
+    : [];
+  const lines: readonly LabeledLine[] = [
+    ["fault", `For ${lengthText(cut.until - cut.from)}, ${describeFaultBand(cut)}.`],
+    ["note", describeBaseline(baseline)],
+    ...mergeNotes(systems, listColumnNotes),
   ];
-  const headings = columns.map(([text]): Cell => ({ text, paint: paint.dim }));
-  const rows = systems.map((system) => columns.map(([, text]): Cell => ({ text: text(system) })));
-  const widths = columns.map(
-    ([head], column) =>
-      Math.max(widestCell(rows, column), ...head.split(" ").map((word) => word.length)) + 2,
-  );
+  const layout = {
+    title: `${scenario}, seed ${seed}`,
+    question: "What does each database give up in a network partition, and without faults?",
+    tables: [...runNames.map((run) => createTable(results, run)), ...details],
+    lines,
+    hints: flags.verbose ? [] : ["Setups and published PACELC classifications: --verbose"],
+    closing: `${unchecked ? `${printable(describeUnchecked(unchecked).trim())}\n` : ""}replay: ${printable(replay)}\n`,
+  };
+  return renderLayout(layout, paint, width);
+}
+
+function listDetails({
+  requests,
+  requestsInCut = requests.count,
+  systems,
+}: TradeOffs): readonly Field[] {
   const classifications = systems.flatMap(({ name, classified }) =>
-    classified === undefined ? [] : [[name.replace(/:.*/, ""), classified] as const],
+    classified === undefined ? [] : `${name.replace(/:.*/, "")}: ${classified}`,
   );
   return [
-    renderFields(
-      [
-        ["scenario", scenario],
-        [
-          "requests",
-          `${countOf(requests.count, "request")}, identical for all systems (hash ${requests.hash})`,
-        ],
-        [
-          "partition",
-          `${cut.about} for ${lengthText(cut.until - cut.from)}, in a longer run with ${countOf(requestsInCut, "request")}; "normally" is the run without faults`,
-        ],
-        ...describeBaseline(baseline),
-      ],
-      width,
-    ),
-    "\n",
-    renderColumns([headings, ...rows], widths),
-    `\n${renderColumnNotes(systems, listColumnNotes, paint, width)}`,
-    classifications.length === 0
-      ? ""
-      : `\npublished PACELC classifications\n${renderFields([...new Map(classifications)], width)}`,
-    unchecked ? `${printable(describeUnchecked(unchecked).trim())}\n` : "",
-    `replay: ${printable(replay)}\n`,
-  ].join("");
+    [
+      "requests",
+      `${countOf(requests.count, "request")}, identical for all systems (hash ${requests.hash}); the longer run with the partition has ${countOf(requestsInCut, "request")}`,
+    ],
+    ...labelFirst("published", [...new Set(classifications)]),
+  ];
 }
 
 function describeBaseline({ writeLatencyP50, readLatencyP50 }: TradeOffs["baseline"] = {}) {
   const latencies = Object.entries({ write: writeLatencyP50, read: readLatencyP50 }).flatMap(
     ([name, latency]) => (latency ? [`${name} p50 ${formatComparisonMetric(latency)}`] : []),
   );
-  const text =
-    latencies.length === 0
-      ? "is not classified, because the baseline of one server does not support these requests"
-      : `is given up above 1.5 times that of one unreplicated server (${latencies.join(", ")})`;
-  return [["latency", text] as const];
+  return latencies.length === 0
+    ? "Latency is not classified, because the baseline of one server does not support these requests."
+    : `Latency is given up above 1.5 times that of one unreplicated server (${latencies.join(", ")}).`;
 }
 
-function listColumnNotes({ inCut, otherwise }: TradeOff) {
+function listColumnNotes(system: TradeOff) {
+  const missing = describeMissingFeatures(system.inCut.missingFeatures);
   return [
-    ...describeSetup(inCut),
-    ...Object.entries({ "in a partition": inCut, normally: otherwise }).flatMap(
-      ([run, { control, expectations, broken }]) =>
-        [
-          ...(control?.decides.includes("linearizable") ? [describeControl(control)] : []),
-          ...broken.map((check) => `violates one of its own guarantees: ${getCheckName(check)}`),
-          ...describeExpectations(expectations),
-        ].map((text) => `${run}: ${text}`),
-    ),
+    ...listSetupWarnings(system.inCut),
+    ...(missing ? [`left out: ${missing}`] : []),
+    ...runNames.flatMap((run) => {
+      const { control, expectations, broken } = system[run];
+      return [
+        ...(control?.decides.includes("linearizable") ? [describeControl(control)] : []),
+        ...broken.map((check) => `violates one of its own guarantees: ${getCheckName(check)}`),
+        ...describeExpectations(expectations),
+      ].map((text) => `${runs[run].subject.toLowerCase()}: ${text}`);
+    }),
   ];
 }

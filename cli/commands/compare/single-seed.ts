@@ -4,6 +4,7 @@ import { capitalize } from "../../../properties/outcome/findings.ts";
 import { describeUnchecked } from "../../../properties/outcome/unchecked-expectations.ts";
 import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import type { ComparedSystem, Comparison } from "../../../properties/results/comparison-result.ts";
+import { wasPartitioned } from "../../../reports/comparison/cap-groups.ts";
 import { checkResultLegend } from "../../../reports/comparison/check-names.ts";
 import {
   describeEvents,
@@ -11,14 +12,14 @@ import {
   describeInapplicableFaults,
   describeSetup,
   listFurtherViolations,
+  listSetupWarnings,
   listViolatedChecks,
 } from "../../../reports/comparison/column-text.ts";
 import { describeComparedOperation } from "../../../reports/comparison/operation-text.ts";
 import { renderComparison } from "../../../reports/comparison/page.ts";
-import { createScorecard } from "../../../reports/comparison/scorecard.ts";
+import { createScorecard, describeFaults } from "../../../reports/comparison/scorecard.ts";
 import { planComparison } from "../../../scenarios/comparison/compare.ts";
 import { decideComparison } from "../../../scenarios/comparison/expectations.ts";
-import { groupBy } from "../../../sim/parts/collections/group-by.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { type ExitCode, exitCode } from "../../process/exit-code.ts";
 import { readVersionFields } from "../../process/version.ts";
@@ -28,21 +29,15 @@ import { choosePage, writePage } from "../../run-store/single-page.ts";
 import { displayPath, linkLatest } from "../../run-store/store.ts";
 import { collectInputs, listInputPaths } from "../../run-store/stored-inputs.ts";
 import type { Io } from "../../terminal/io.ts";
+import { type LabeledLine, type ResultTable, renderLayout } from "../../terminal/layout.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
-import { renderScorecardText } from "../../terminal/scorecard-text.ts";
-import {
-  createPaint,
-  type Field,
-  getOutputWidth,
-  type Paint,
-  renderFields,
-  renderParagraph,
-} from "../../terminal/terminal.ts";
+import { createPaint, type Field, getOutputWidth, type Paint } from "../../terminal/terminal.ts";
 import { updateStoreIndex } from "../stored/store-index.ts";
+import { createBriefTable } from "./brief-table.ts";
 import { comparisonToJson } from "./comparison-json.ts";
 import { type CompareRequest, formatCompareReplay } from "./request.ts";
 import { runColumns } from "./run-comparison.ts";
-import { renderColumnNotes, renderComparisonTable } from "./table.ts";
+import { mergeNotes, renderColumnNotes, renderComparisonTable } from "./table.ts";
 
 export async function compareOnce(io: Io, request: CompareRequest): Promise<ExitCode> {
   const { scenario, seed, flags } = request;
@@ -62,7 +57,7 @@ export async function compareOnce(io: Io, request: CompareRequest): Promise<Exit
   io.out.write(
     flags.json
       ? `${printableJson(json, 2)}\n`
-      : `${renderText(io, request, comparison)}${reportPath === undefined ? "" : `report: ${printable(displayPath(io, reportPath))}\n`}replay: ${printable(replay)}\n`,
+      : renderText(io, request, comparison, reportPath, replay),
   );
   return exitCode[decideComparison(comparison.systems)];
 }
@@ -127,52 +122,63 @@ const verdictTexts = {
   unknown: "a check was undecided, as shown above.",
 };
 
-function renderText(io: Io, { flags, seedFrom }: CompareRequest, comparison: Comparison): string {
+function renderText(
+  io: Io,
+  { flags, seedFrom }: CompareRequest,
+  comparison: Comparison,
+  reportPath: string | undefined,
+  replay: string,
+): string {
   const { scenario, question, seed, systems, notes = [] } = comparison;
   const [width, paint] = [getOutputWidth(io.out), createPaint(io.out, io, flags.color)];
-  const render = (texts: readonly string[]) =>
-    texts.map((text) => renderParagraph(text, width)).join("");
+  const { verbose } = flags;
   const scorecard = createScorecard(comparison);
-  // The conclusion has the CP and AP labels, which would crowd out columns here.
-  const rows = scorecard.rows.map((row, index) => ({ ...row, name: systems[index]!.name }));
-  const departures = [
-    ...notes.map((note) => `${capitalize(note)}.`),
-    describeInapplicableFaults(systems) ?? [],
+  const { table, omitted, listNotes } = createBriefTable(scorecard, comparison);
+  const isGrouped = systems.some(wasPartitioned);
+  const faults = describeFaults(comparison.faults);
+  const sharedNotes = [
+    ...(verbose ? scorecard.notes.slice(faults.length) : scorecard.warnings),
+    ...[...notes, describeInapplicableFaults(systems) ?? []]
+      .flat()
+      .map((it) => `${capitalize(it)}.`),
   ];
-  const findings = systems.flatMap((system) =>
-    [
-      ...(flags.verbose ? [] : (system.setup?.notes ?? [])),
-      ...system.broken.map((check) => `violates one of its own guarantees: ${getCheckName(check)}`),
-      ...(system.undecided ?? []).map((check) => `could not confirm ${check}`),
-      ...(flags.verbose ? [] : listFurtherViolations(system)),
-      ...describeExpectations(system.expectations),
-    ].map((text) => ({ name: system.name, text })),
-  );
-  const lines = [...groupBy(findings, ({ text }) => text)].map(
-    ([text, group]) => `${group.map(({ name }) => name).join(", ")}: ${text}`,
-  );
   const verdict = decideComparison(systems);
   const unchecked = describeUnchecked(comparison.unchecked);
-  const title = `${scenario}, seed ${seed}${seedFrom === "given" ? "" : ` (${seedFrom})`}`;
-  return [
-    renderParagraph(title, width, paint.bold) + render([question]),
-    flags.verbose && renderDetails(comparison, paint, width),
-    renderScorecardText({ ...scorecard, rows }, paint, width),
-    render([
-      [
-        ...scorecard.notes,
-        ...departures.flat(),
-        ...(flags.verbose ? [] : ["Details: --verbose"]),
-      ].join(" "),
-    ]),
-    render(lines),
-    `${renderParagraph(scorecard.headline, width, paint.bold)}verdict: ${paint.verdict[verdict](verdict)}${unchecked && ` — ${verdictTexts[verdict]}${printable(unchecked)}`}\n`,
-  ]
-    .filter(Boolean)
-    .join("\n");
+  const layout = {
+    title: `${scenario}, seed ${seed}${seedFrom === "given" ? "" : ` (${seedFrom})`}`,
+    question,
+    // The headings of the groups are the answer.
+    answer: isGrouped ? undefined : scorecard.headline,
+    tables: [table, ...(verbose ? [...omitted, ...listDetails(comparison, paint, width)] : [])],
+    lines: [
+      ...faults.map((text): LabeledLine => ["fault", text]),
+      ...mergeNotes(systems, (system) => [
+        ...system.broken.map(
+          (check) => `violates one of its own guarantees: ${getCheckName(check)}`,
+        ),
+        ...(system.undecided ?? []).map((check) => `could not confirm ${check}`),
+        ...describeExpectations(system.expectations),
+      ]),
+      ...mergeNotes(systems, (system) => [
+        ...listNotes(system),
+        ...(verbose ? [] : [...listFurtherViolations(system), ...listSetupWarnings(system)]),
+      ]),
+      ...sharedNotes.map((text): LabeledLine => ["note", text]),
+    ],
+    hints: verbose ? [] : [`${isGrouped ? "Outages" : "Metrics"} and setups: --verbose`],
+    closing: [
+      `verdict: ${paint.verdict[verdict](verdict)}${unchecked && ` — ${verdictTexts[verdict]}${printable(unchecked)}`}\n`,
+      formatReportLine(io, reportPath),
+      `replay: ${printable(replay)}\n`,
+    ].join(""),
+  };
+  return renderLayout(layout, paint, width);
 }
 
-function renderDetails(comparison: Comparison, paint: Paint, width: number): string {
+export const formatReportLine = (io: Io, path: string | undefined): string =>
+  path === undefined ? "" : `report: ${printable(displayPath(io, path))}\n`;
+
+function listDetails(comparison: Comparison, paint: Paint, width: number): readonly ResultTable[] {
   const { requests, faults, deadline, systems } = comparison;
   const headerFields: Field[] = [
     [
@@ -194,12 +200,10 @@ function renderDetails(comparison: Comparison, paint: Paint, width: number): str
     ...listViolations(system),
   ];
   return [
-    renderFields(headerFields, width),
-    "\n",
     renderComparisonTable(systems, deadline * 1_000, paint, width),
-    `\n${renderFields([["results", checkResultLegend]], width)}`,
-    `\n${renderColumnNotes(systems, listNotes, paint, width)}`,
-  ].join("");
+    [["results", checkResultLegend], ...headerFields],
+    renderColumnNotes(systems, listNotes, paint, width),
+  ];
 }
 
 function listViolations(system: ComparedSystem): readonly string[] {

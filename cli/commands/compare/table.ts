@@ -10,6 +10,8 @@ import {
 } from "../../../reports/comparison/check-names.ts";
 import { formatSystemMetric } from "../../../reports/comparison/metric-text.ts";
 import { worstVerdict } from "../../../scenarios/engine/runner/evaluate/case-verdict.ts";
+import { groupBy } from "../../../sim/parts/collections/group-by.ts";
+import type { LabeledLine } from "../../terminal/layout.ts";
 import { printable } from "../../terminal/printable.ts";
 import {
   type Cell,
@@ -55,8 +57,23 @@ export const renderColumnNotes = <System extends { readonly name: string }>(
     })
     .join("");
 
+/** Systems with the same note share a line. */
+export function mergeNotes<System extends { readonly name: string }>(
+  systems: readonly System[],
+  listNotes: (system: System) => readonly string[],
+): readonly LabeledLine[] {
+  const notes = systems.flatMap((system) =>
+    [...new Set(listNotes(system))].map((text) => ({ name: system.name, text })),
+  );
+  return [...groupBy(notes, ({ text }) => text)].map(([text, group]) => {
+    const isShared = group.length === systems.length && group.length > 2;
+    const subject = isShared ? "every database" : group.map(({ name }) => name).join(", ");
+    return ["note", `${subject}: ${text}`];
+  });
+}
+
 /** Splits a name such as "mongodb:w:1+local" into three lines, so that more columns fit. */
-export function splitSystemName(name: string): readonly string[] {
+function splitSystemName(name: string): readonly string[] {
   const [system = "", level] = name.split(/:(.*)/s);
   return level === undefined ? [system] : [system, ...level.split(/(?<=\+)/)];
 }

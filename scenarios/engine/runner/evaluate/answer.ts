@@ -6,6 +6,7 @@
 import { getCaseFacts } from "../../../../properties/facts/stored-facts.ts";
 import { measureText } from "../../../../properties/metrics/measure-text.ts";
 import { findMetricRecord } from "../../../../properties/metrics/metric-labels.ts";
+import { formatTradeOff } from "../../../../properties/outcome/cap.ts";
 import { describeCap } from "../../../../properties/outcome/case-cells.ts";
 import {
   describeLoss,
@@ -277,7 +278,7 @@ function createCaseFigures(answeredCase: AnsweredCase) {
     },
     cap() {
       const cap = describeCap(result);
-      return cap ? `${cap.detail} (${cap.text})` : "showed no trade-off";
+      return cap ? formatTradeOff(cap) : "showed no trade-off";
     },
     sustainedShare() {
       const { overloads = [] } = getCaseFacts(result);

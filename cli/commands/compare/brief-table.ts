@@ -1,0 +1,196 @@
+/** The terminal's table of a comparison. A cell has one value, and its qualification is a note. */
+
+import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
+import {
+  createUnservedColumn,
+  findLongestOutage,
+  formatOutageBounds,
+  listUnservedColumns,
+} from "../../../properties/outcome/availability-cells.ts";
+import { namedColumns, standardColumns } from "../../../properties/outcome/case-cells.ts";
+import { describeCaseOutcome } from "../../../properties/outcome/case-outcome.ts";
+import { getColumnResult } from "../../../properties/outcome/column-result.ts";
+import { describeStaleness, getOutageBounds } from "../../../properties/outcome/fact-text.ts";
+import { lowerFirst } from "../../../properties/outcome/findings.ts";
+import { describeStaleQueries } from "../../../properties/outcome/query-text.ts";
+import {
+  isProblem,
+  type Scorecard,
+  type ScorecardCell,
+} from "../../../properties/outcome/scorecard.ts";
+import type { ComparedSystem, Comparison } from "../../../properties/results/comparison-result.ts";
+import type { MeasuredCase } from "../../../properties/results/run-result.ts";
+import { groupByCap, wasPartitioned } from "../../../reports/comparison/cap-groups.ts";
+import { dependsOnAssumption } from "../../../reports/comparison/scorecard.ts";
+import { shareText } from "../../../sim/parts/text/number-text.ts";
+
+interface BriefCell extends ScorecardCell {
+  readonly note?: string | undefined;
+}
+
+interface BriefColumn {
+  readonly heading: string;
+  /** Shortens the cell that the page shows. */
+  readonly shorten: (cell: ScorecardCell, system: ComparedSystem) => BriefCell;
+}
+
+const { requestsFailed, longestOutage, consistency, lost, throttling } = standardColumns;
+
+/** Long enough for "1.89 s to 2.63 s" and "not linearizable*". */
+const maxCellLength = 17;
+
+/** Shortens the page's scorecard, and also returns the columns that it omits and each system's notes. */
+export function createBriefTable(scorecard: Scorecard, comparison: Comparison) {
+  const { systems } = comparison;
+  const compared = systems.filter((_, index) => !scorecard.rows[index]!.absence);
+  const results = compared.map(getColumnResult);
+  const sides = listUnservedColumns(results)
+    .map(({ heading }) => heading)
+    .filter((heading) => scorecard.columns.includes(heading));
+  const others =
+    sides.length === 0
+      ? scorecard.columns
+      : selectPartitionColumns(scorecard, { ...comparison, systems: compared });
+  const columns = [...new Set([...sides, ...others])].flatMap((heading) =>
+    listBriefColumns(heading, results).map((column) => ({
+      ...column,
+      source: scorecard.columns.indexOf(heading),
+    })),
+  );
+  const rows = scorecard.rows.map((row, index) => ({
+    ...row,
+    cells: columns.map(({ source, shorten }) => {
+      const cell = row.cells[source];
+      return cell && shorten(cell, systems[index]!);
+    }),
+  }));
+  const table: Scorecard = {
+    ...scorecard,
+    ...nameSides(
+      columns.map(({ heading }) => heading),
+      sides,
+    ),
+    rows,
+    hasUnwrappedCells: true,
+    requiredColumns: sides.length,
+  };
+  const listNotes = (system: ComparedSystem): readonly string[] => {
+    const { cells, absence } = rows[systems.indexOf(system)]!;
+    const violations = !absence && describeCaseOutcome(getColumnResult(system)).otherViolations;
+    return [
+      ...cells.flatMap((cell) => cell?.note ?? []),
+      ...(violations ? [lowerFirst(violations.text)] : []),
+    ];
+  };
+  const omitted = omitColumns(
+    scorecard,
+    columns.map(({ source }) => source),
+  );
+  return {
+    table: groupByCap(table, systems),
+    omitted: omitted.columns.length === 0 ? [] : [groupByCap(omitted, systems)],
+    listNotes,
+  };
+}
+
+function omitColumns(scorecard: Scorecard, indexes: readonly number[]): Scorecard {
+  const isKept = (_: unknown, index: number) => !indexes.includes(index);
+  const columns = scorecard.columns.filter(isKept);
+  const rows = scorecard.rows.map((row) => ({ ...row, cells: row.cells.filter(isKept) }));
+  return { ...scorecard, columns, rows, hasUnwrappedCells: true, requiredColumns: columns.length };
+}
+
+/** The shares of the sides replace the outages and failures that only a network partition explains. */
+function selectPartitionColumns({ columns }: Scorecard, { systems, faults }: Comparison) {
+  const hasOtherOutage = columns.includes(longestOutage.heading);
+  const showsFailures = hasOtherOutage || faults.length > 1 || !systems.every(wasPartitioned);
+  const kept = Object.values(standardColumns).filter(
+    (it) => showsFailures || it !== requestsFailed,
+  );
+  return columns.filter((heading) => kept.some((column) => column.heading === heading));
+}
+
+const positions = ["majority", "minority"];
+
+/** The usual two sides share a heading, which lets the table fit in 80 columns. */
+function nameSides(columns: readonly string[], sides: readonly string[]) {
+  const usual = positions.map((position) => createUnservedColumn(`, ${position} side`).heading);
+  if (sides.join() !== usual.join()) return { columns };
+  return {
+    columns: [...positions, ...columns.slice(positions.length)],
+    sharedHeading: { text: "not served on side", span: positions.length },
+  };
+}
+
+function listBriefColumns(
+  heading: string,
+  results: readonly MeasuredCase[],
+): readonly BriefColumn[] {
+  if (heading === longestOutage.heading) return [{ heading, shorten: shortenOutage }];
+  const stale = heading === consistency.heading ? listStaleColumns(results) : [];
+  if (stale.length > 0) return stale;
+  const isSentence = [consistency, lost].some((each) => each.heading === heading);
+  const shorten: BriefColumn["shorten"] = (cell, system) => {
+    const text = cell.brief ?? lowerFirst(cell.text);
+    if (text.length > maxCellLength)
+      return {
+        tone: cell.tone,
+        text: "see note",
+        note: isSentence ? text : `${lowerFirst(heading)}: ${text}`,
+      };
+    const { requests } = getCaseFacts(getColumnResult(system));
+    const isPredicted =
+      heading === throttling.heading && isProblem(cell) && !requests?.throttledAttempts;
+    return isPredicted ? { ...cell, note: cell.detail } : cell;
+  };
+  return [{ heading, shorten }];
+}
+
+function shortenOutage(cell: ScorecardCell, system: ComparedSystem): BriefCell {
+  const outage = findLongestOutage(getCaseFacts(getColumnResult(system)));
+  if (outage === undefined) return cell;
+  const [text, whole] = [formatOutageBounds(getOutageBounds(outage)), lowerFirst(cell.text)];
+  return { ...cell, text, note: text === whole ? undefined : `write outage ${whole}` };
+}
+
+function describeStaleReads(result: MeasuredCase): ScorecardCell | undefined {
+  const { staleness } = getCaseFacts(result);
+  if (staleness === undefined) return undefined;
+  return staleness.share
+    ? { tone: "degraded", text: shareText(staleness.share) }
+    : { text: "None" };
+}
+
+/** Replaces the sentence about consistency with the measured staleness, if the workload has any. */
+function listStaleColumns(results: readonly MeasuredCase[]): readonly BriefColumn[] {
+  return [
+    { heading: "Stale reads", describe: describeStaleReads },
+    namedColumns.get("staleQueries")!,
+  ]
+    .filter(({ describe }) => results.some(describe))
+    .map(({ heading, describe }) => ({
+      heading,
+      shorten(cell, system) {
+        const result = getColumnResult(system);
+        const stale = describe(result) ?? { text: "–" };
+        const mark = isProblem(cell) && dependsOnAssumption(system, consistency) ? "*" : "";
+        const note = qualifyStaleness(result);
+        return {
+          ...stale,
+          ...(isProblem(stale) && { tone: cell.tone, text: stale.text + mark }),
+          note: note && note + mark,
+        };
+      },
+    }));
+}
+
+/** Returns what the number of stale reads does not say about consistency. */
+function qualifyStaleness(result: MeasuredCase): string | undefined {
+  const { tone, detail, notGuaranteed, ...entry } = describeCaseOutcome(result).consistency!;
+  const text = lowerFirst(entry.text);
+  if (tone === "good")
+    return notGuaranteed ? `${text}, but not guaranteed` : detail && `${text} (${detail})`;
+  const { staleness, queries = [] } = getCaseFacts(result);
+  const shown = [staleness && describeStaleness(staleness), ...queries.map(describeStaleQueries)];
+  return shown.includes(text) ? undefined : text;
+}

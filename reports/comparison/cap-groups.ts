@@ -1,0 +1,60 @@
+/** Groups the databases of a comparison by what they gave up during a network partition. */
+
+import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
+import { isAvailableOnAllSides, isConsistent } from "../../properties/outcome/cap.ts";
+import { getColumnResult } from "../../properties/outcome/column-result.ts";
+import type { Scorecard, ScorecardRow } from "../../properties/outcome/scorecard.ts";
+import type { ComparedSystem } from "../../properties/results/comparison-result.ts";
+
+/** Undefined means that the run did not decide the property. */
+const groups: readonly (readonly [
+  name: string,
+  isAvailable: boolean | undefined,
+  isConsistent: boolean | undefined,
+])[] = [
+  ["Gave up availability (CP)", false, true],
+  ["Gave up consistency (AP)", true, false],
+  ["Gave up both", false, false],
+  ["Gave up nothing in this run", true, true],
+  ["Gave up availability; consistency undecided", false, undefined],
+  ["Gave up consistency; availability undecided", undefined, false],
+  ["Stayed available; consistency undecided", true, undefined],
+  ["Stayed consistent; availability undecided", undefined, true],
+  ["Availability and consistency undecided", undefined, undefined],
+];
+
+const absentGroup = "No result";
+
+export const wasPartitioned = (system: ComparedSystem): boolean =>
+  !system.notComparable && Boolean(getCaseFacts(getColumnResult(system)).sides?.length);
+
+function findGroup(system: ComparedSystem): string {
+  const facts = getCaseFacts(getColumnResult(system));
+  return groups.find(
+    ([, availability, consistency]) =>
+      availability === isAvailableOnAllSides(facts) && consistency === isConsistent(facts),
+  )![0];
+}
+
+/** @param scorecard has one row for each system, and is returned unchanged if none was partitioned */
+export function groupByCap(scorecard: Scorecard, systems: readonly ComparedSystem[]): Scorecard {
+  if (!systems.some(wasPartitioned)) return scorecard;
+  // The group's heading replaces the label in a row's name.
+  const rows = scorecard.rows.map((row, index) => ({ ...row, name: systems[index]!.name }));
+  const order = groups.map(([name]) => name);
+  return { ...scorecard, rows: groupRows(rows, (index) => findGroup(systems[index]!), order) };
+}
+
+/** Sorts rows into groups. Those in `order` come first, and rows without results come last. */
+export function groupRows(
+  rows: readonly ScorecardRow[],
+  getGroup: (index: number) => string,
+  order: readonly string[] = [],
+): readonly ScorecardRow[] {
+  const names = rows.map(({ absence }, index) => (absence ? undefined : getGroup(index)));
+  return [...new Set([...order, ...names.filter(Boolean), undefined])].flatMap((name) =>
+    rows
+      .filter((_, index) => names[index] === name)
+      .map((row, index) => (index === 0 ? { ...row, group: { name: name ?? absentGroup } } : row)),
+  );
+}

@@ -19,6 +19,7 @@ import {
   type ScorecardCell,
 } from "../../../properties/outcome/scorecard.ts";
 import type { ComparedSystem, Comparison } from "../../../properties/results/comparison-result.ts";
+import { getMetrics } from "../../../properties/results/metric-aliases.ts";
 import type { MeasuredCase } from "../../../properties/results/run-result.ts";
 import { groupByCap, wasPartitioned } from "../../../reports/comparison/cap-groups.ts";
 import { dependsOnAssumption } from "../../../reports/comparison/scorecard.ts";
@@ -154,21 +155,23 @@ function shortenOutage(cell: ScorecardCell, system: ComparedSystem): BriefCell {
 }
 
 function describeStaleReads(result: MeasuredCase): ScorecardCell | undefined {
-  const { staleness } = getCaseFacts(result);
-  if (staleness === undefined) return undefined;
-  return staleness.share
-    ? { tone: "degraded", text: shareText(staleness.share) }
-    : { text: "None" };
+  const { staleness, linearizability } = getCaseFacts(result);
+  if (staleness?.share) return { tone: "degraded", text: shareText(staleness.share) };
+  const isFresh =
+    staleness || linearizability?.verdict === "holds" || getMetrics(result).staleReads?.value === 0;
+  return isFresh ? { text: "None" } : undefined;
 }
 
 /** Replaces the sentence about consistency with the measured staleness, if the workload has any. */
 function listStaleColumns(results: readonly MeasuredCase[]): readonly BriefColumn[] {
-  return [
-    { heading: "Stale reads", describe: describeStaleReads },
-    namedColumns.get("staleQueries")!,
-  ]
-    .filter(({ describe }) => results.some(describe))
-    .map(({ heading, describe }) => ({
+  const reads = { heading: "Stale reads", describe: describeStaleReads };
+  const queries = namedColumns.get("staleQueries")!;
+  const hasQueries = results.some(queries.describe);
+  const showsReads = results
+    .map(getCaseFacts)
+    .some(({ staleness }) => (hasQueries ? staleness?.share : staleness));
+  return [...(showsReads ? [reads] : []), ...(hasQueries ? [queries] : [])].map(
+    ({ heading, describe }) => ({
       heading,
       shorten(cell, system) {
         const result = getColumnResult(system);
@@ -181,7 +184,8 @@ function listStaleColumns(results: readonly MeasuredCase[]): readonly BriefColum
           note: note && note + mark,
         };
       },
-    }));
+    }),
+  );
 }
 
 /** Returns what the number of stale reads does not say about consistency. */

@@ -133,7 +133,7 @@ test("a single run and a study name the label and a history that is not lineariz
     (await type(command, "a.yaml", seeds, "--no-report", "--jobs=1")).out.replaceAll(/\s+/g, " ");
   t.regex(
     await print("run", "--seed=1"),
-    /trade-off gave up both .*\(neither\).* the history of key-\d+ is not/,
+    /trade-off gave up both availability and consistency [^(].* the history of key-\d+ is not/,
   );
   t.regex(
     await print("run", "--seeds=1..2"),
@@ -200,7 +200,7 @@ test("the conclusion of a comparison states only the problems in its cells", asy
   const { out } = await createTestCli(t)
     .with({ scenarios })
     .type("compare", "conditional-writes", ...flags);
-  t.regex(out.replaceAll("\n", " "), /mongodb:majority had a write outage\. verdict/);
+  t.regex(out.replaceAll("\n", " "), /mongodb:majority had a write outage\. +database/);
 });
 
 test("a comparison that 0.5.0 saved still renders, with its findings [check]", (t) => {

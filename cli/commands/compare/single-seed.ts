@@ -149,7 +149,13 @@ function renderText(
     question,
     // The headings of the groups are the answer.
     answer: isGrouped ? undefined : scorecard.headline,
-    tables: [table, ...(verbose ? [...omitted, ...listDetails(comparison, paint, width)] : [])],
+    tables: verbose
+      ? [
+          { ...table, requiredColumns: table.columns.length },
+          ...omitted,
+          ...listDetails(comparison, paint, width),
+        ]
+      : [table],
     lines: [
       ...faults.map((text): LabeledLine => ["fault", text]),
       ...mergeNotes(systems, (system) => [

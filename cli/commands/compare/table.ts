@@ -128,12 +128,19 @@ const createCheckRows = (systems: readonly ComparedSystem[], paint: Paint): Rows
     }),
   ]);
 
+/** Labels wrap, down to this width, to leave room for one column. */
+const minLabelWidth = 30;
+
 /**
  * Renders the table. Columns that do not fit in the width continue in another block below, which
  * repeats the row labels. Each column's width includes a gap of two spaces.
  */
 function renderInBlocks(rows: Rows, width: number): string {
-  const labelWidth = widestCell(rows, 0) + 2;
+  const widestValue = Math.max(...rows[0]!.slice(1).map((_, index) => widestCell(rows, index + 1)));
+  const labelWidth = Math.min(
+    widestCell(rows, 0) + 2,
+    Math.max(minLabelWidth, width - widestValue),
+  );
   const columnCount = rows[0]!.length;
   const blocks: string[] = [];
   for (let from = 1; from < columnCount; ) {

@@ -68,13 +68,10 @@ test("the labels of cp-vs-ap change with the run", async (t) => {
   t.regex(text, /DynamoDB \(neither CP nor AP\)/);
 });
 
-test("a comparison of ten databases fits 55 lines of 80 columns, and names CP and AP", async (t) => {
-  const { out, text, lines } = await withFiles(t).run("compare network-partition --seed 1");
-  t.true(lines <= 55, out);
-  t.regex(
-    text,
-    /dynamodb, [^.]* gave up availability \(CP\).* dynamo [^.]*gave up consistency \(AP\)/,
-  );
+test("a comparison of ten databases takes at most 300 words, and names CP and AP", async (t) => {
+  const { out, text } = await withFiles(t).run("compare network-partition --seed 1");
+  t.true(text.split(" ").length <= 300, out);
+  t.regex(text, /Gave up availability \(CP\) dynamodb .* Gave up consistency \(AP\) dynamo /);
   t.regex(out, /^✖ relational:local/m);
 });
 
@@ -138,7 +135,7 @@ duration: 10s`,
   for (const command of ["run", "compare"])
     t.regex(
       (await run(`${command} a.yaml --no-report`)).text,
-      /LOCAL_QUORUM (gave up consistency )?\(AP\)/,
+      /LOCAL_QUORUM \(AP\)|Gave up consistency \(AP\) (✖ )?\S+LOCAL_QUORUM/,
     );
 });
 
@@ -199,7 +196,7 @@ duration: 6s`,
   for (const command of ["run", "compare"])
     t.regex(
       (await run(`${command} a.yaml --no-report`)).text,
-      /✖ dynamodb (\(CP\)|.* gave up availability \(CP\))/,
+      /✖ dynamodb \(CP\)|Gave up availability \(CP\) ✖ dynamodb/,
     );
 });
 

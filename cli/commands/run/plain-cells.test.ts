@@ -113,15 +113,10 @@ duration: 5s`;
 test.serial("compare names the databases by what they gave up, and omits no problem", async (t) => {
   const systems = "dynamodb,dynamo,cassandra:ONE,cassandra:QUORUM,mongodb:w:1+local";
   const text = await print(t, `compare cp-vs-ap --seed 1 --systems ${systems}`);
-  const prose = text.replaceAll("\n", " ");
-  for (const sentence of [
-    "dynamodb and cassandra:QUORUM gave up availability (CP).",
-    "dynamo and cassandra:ONE gave up consistency (AP).",
-    "mongodb:w:1+local gave up both availability and consistency.",
-    "mongodb:w:1+local lost writes.",
-  ])
-    t.true(prose.includes(sentence), sentence);
-  t.regex(text, /database \|.*consistency.*lost/);
+  t.regex(text, /Gave up availability \(CP\)\n.*dynamodb .*\n.*cassandra:QUORUM /);
+  t.regex(text, /Gave up consistency \(AP\)\n.*dynamo .*\n.*cassandra:ONE /);
+  t.regex(text, /Gave up both\n✖ mongodb:w:1\+local .* \d+\n/);
+  t.regex(text, /database \|.*stale.*lost/);
 });
 
 test.serial("the longest wait of interactive transactions is that of a whole one", async (t) => {

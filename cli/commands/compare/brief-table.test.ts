@@ -1,0 +1,72 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import test, { type ExecutionContext } from "ava";
+import { createTestCli } from "../../commands.test-helper.ts";
+
+async function compare(t: ExecutionContext, line: string) {
+  let out = "";
+  const { type, directory } = createTestCli(t).with({
+    scenarios: new URL("../../../scenarios/catalog/", import.meta.url),
+    out: { write: (text) => void (out += text), isClosed: false, isTerminal: false, columns: 80 },
+  });
+  const { code, err } = await type(...`compare ${line} --seed 1 --jobs 1`.split(" "));
+  t.is(code, 0, err);
+  return { out: out.replaceAll("\u00a0", " "), text: out.replaceAll(/\s+/g, " "), directory };
+}
+
+const expected = `cp-vs-ap, seed 1
+In a network partition, which databases stay available, and which stay
+consistent?
+
+  database                       not served on side  longest   stale   lost
+                                 majority  minority  wait      reads   writes
+Gave up availability (CP)
+  dynamodb                       0.53 %    98.4 %    4.13 s    none    none
+  cassandra:QUORUM               2.95 %    100 %     2.00 s    none    none seen
+  mongodb:majority+linearizable  none      100 %     39.6 s    none    none
+  relational:on                  43.3 %    91 %      5 s       none    none
+Gave up consistency (AP)
+  dynamo                         none      none      1.05 s    41.1 %  none
+  cassandra:ONE                  2.95 %    25.5 %    2 s       35.8 %  none seen
+Gave up both
+  dynamodb:eventual              0.53 %    52.7 %    1.56 s    25.2 %  none
+✖ mongodb:w:1+local              none      83.5 %    35.6 s    6.36 %  15
+  mongodb:majority+local         none      91.5 %    39.6 s    none    none
+✖ relational:local               43.3 %    79.8 %    5 s       7.35 %  21
+
+  fault  From 2 s to 62 s, zone a was partitioned from zones b and c.
+  note   cassandra:QUORUM: no stale reads seen, but not guaranteed
+  note   mongodb:majority+local: no stale reads seen, but not linearizable
+
+Outages and setups: --verbose
+verdict: holds
+report: out/report.html
+replay: npx quorate compare cp-vs-ap --seed 1
+`;
+
+test("at 80 columns, cp-vs-ap has one line per database, and its page has the same groups", async (t) => {
+  const { out, directory } = await compare(t, "cp-vs-ap --out out");
+  t.is(out, expected);
+  const page = readFileSync(join(directory, "out/report.html"), "utf8");
+  t.deepEqual(page.match(/(?<=<b>)Gave up [^<]+/g), out.match(/^Gave up .+/gm));
+  t.true(page.includes("Of 10 configurations, 4 gave up availability (CP), "));
+});
+
+test("--verbose adds the outages and setups", async (t) => {
+  const { text } = await compare(t, "cp-vs-ap --systems dynamodb --verbose --no-report");
+  t.regex(text, /requests .* write outage, .* dynamodb 31\.3 % 1\.89 s to 2\.63 s 59\.8 s/);
+  t.regex(text, /an on-demand table .* The majority side was zones b and c\./);
+});
+
+test("a qualification of an outage is a note", async (t) => {
+  const { out, text } = await compare(t, "leader-election --systems cassandra --no-report");
+  t.regex(out, /^ {2}cassandra:ONE .* s to [\d.]+ s .*\n {2}cassandra:QUORUM /m);
+  t.regex(text, /note cassandra:ONE, cassandra:QUORUM: write outage [^:]+ for some keys/);
+  t.regex(text, /note The fault on the leader lasts 60 s instead of 4 s/);
+});
+
+test("--pacelc groups the databases in both runs", async (t) => {
+  const { text } = await compare(t, "cp-vs-ap --pacelc --systems relational:on");
+  t.regex(text, /in a partition .* Gave up availability relational:on 0 %/);
+  t.regex(text, /without faults .* Gave up latency relational:on /);
+});

@@ -1,5 +1,6 @@
 /** Describes the setup and events of each column of a comparison. A column is one database configuration. */
 
+import { capitalize } from "../../properties/outcome/findings.ts";
 import type {
   CheckResult,
   ComparedCheck,
@@ -194,7 +195,7 @@ export function describeSeedResults(
       control &&
         `assumes ${control.setting}=${control.assumed}; with ${control.value}, a violation disappears on ${countOf(control.seeds, "seed")}`,
     ]),
-    ...notes.map((note) => `note: ${note}`),
+    ...notes.map((note) => `${capitalize(note)}.`),
     ...(["violated", "unknown"] as const).flatMap(listChecks),
     ...(listsPassed ? (["not-seen", "guaranteed"] as const).flatMap(listChecks) : []),
   ];

@@ -47,15 +47,15 @@ test("the figures of many seeds are those of the single comparisons", async (t) 
   t.false(existsSync(join(directory, "out/runs.csv")));
 });
 
-test("many systems and unmet expectations fit into 40 lines", async (t) => {
+test("no length limit removes the unmet expectations of many systems", async (t) => {
   const systems = "dynamodb, dynamo, cassandra:ONE, cassandra:ALL, mongodb, postgres, mysql";
   const expect = "expect: { maxOutage: 1us, metrics: { writeLatencyP50: { max: 1us } } }";
   const { compare } = prepareFile(t, `systems: [${systems}]\n${crash}\n${expect}`);
   const { out, code } = await compare("--seeds 1..2");
   t.is(code, 1);
   t.regex(out, /^verdict: broken — dynamodb did not meet ".+" on seed 1$/m);
-  t.true(out.trimEnd().split("\n").length <= 40, out);
-  t.regex(out, /--verbose shows \d+ more notes/);
+  t.true(out.split(/\s+/).length <= 750, out);
+  for (const name of systems.split(", ")) t.regex(out, new RegExp(`note +${name} does not meet`));
 });
 
 test("an expected violation needs only one seed, as in a sweep", async (t) => {

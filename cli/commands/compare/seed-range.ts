@@ -6,22 +6,23 @@ import { describeSeedResults, describeSetup } from "../../../reports/comparison/
 import { formatRunsCsv } from "../../../reports/study/runs-csv.ts";
 import { renderStudyPage } from "../../../reports/study/study-page.ts";
 import { createComparisonStudy } from "../../../scenarios/comparison/seed-statistics.ts";
-import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { type ExitCode, exitCode } from "../../process/exit-code.ts";
 import type { SeedRange } from "../../run-store/replay-command.ts";
-import { displayPath } from "../../run-store/store.ts";
 import type { Io } from "../../terminal/io.ts";
-import { renderLayout } from "../../terminal/layout.ts";
+import { type LabeledLine, renderLayout } from "../../terminal/layout.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import { createStudyLayout, renderStudyOutcome } from "../../terminal/study-text.ts";
-import { createPaint, getOutputWidth, renderParagraph } from "../../terminal/terminal.ts";
+import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
 import { seedComparisonToJson } from "./comparison-json.ts";
 import { type CompareRequest, formatCompareReplay } from "./request.ts";
 import { sweepComparison } from "./run-comparison.ts";
-import { chooseComparisonPage, shortenComparePaths, storeComparison } from "./single-seed.ts";
+import {
+  chooseComparisonPage,
+  formatReportLine,
+  shortenComparePaths,
+  storeComparison,
+} from "./single-seed.ts";
 import { renderColumnNotes } from "./table.ts";
-
-const maxLines = 40;
 
 /** Runs a study whose cases are the compared systems. */
 export async function compareSeeds(
@@ -70,27 +71,27 @@ export async function compareSeeds(
   const sentence = [unchecked ? reason?.replace(/\.$/, "") : reason, unchecked]
     .filter(Boolean)
     .join(". ");
-  const wrap = (text: string): string => renderParagraph(text, width);
-  const renderText = (shown: number): string => {
-    const omitted = shown < notes.length ? `${countOf(notes.length - shown, "more note")}, ` : "";
-    const text = [
-      wrap(subject),
-      wrap(results.question),
-      `${renderLayout(createStudyLayout(study, { paint, width, formatReplay, verbose, metrics }), paint, width)}\n`,
-      ...notes.slice(0, shown).map(wrap),
-      verbose
-        ? `\n${renderColumnNotes(results.systems, describeSetup, paint, width)}\n`
-        : wrap(
-            `--verbose shows ${omitted}the passed checks, every metric and each system's setup.`,
-          ),
-      reportPath === undefined ? "" : `report: ${printable(displayPath(io, reportPath))}\n`,
+  const {
+    tables,
+    lines: studyNotes,
+    closing,
+  } = createStudyLayout(study, { paint, width, formatReplay, verbose, metrics });
+  const layout = {
+    title: subject,
+    question: results.question,
+    tables: verbose
+      ? [...tables, renderColumnNotes(results.systems, describeSetup, paint, width)]
+      : tables,
+    lines: [...studyNotes, ...notes.map((text): LabeledLine => ["note", text])],
+    hints: verbose ? [] : ["Passed checks, metrics and setups: --verbose"],
+    closing: [
+      closing,
+      formatReportLine(io, reportPath),
       renderStudyOutcome(study, paint),
       `verdict: ${paint.verdict[verdict](verdict)}${sentence && ` — ${printable(sentence)}`}\n`,
       `replay: ${printable(command)}\n`,
-    ].join("");
-    const fits = verbose || shown <= 1 || text.split("\n").length <= maxLines + 1;
-    return fits ? text : renderText(shown - 1);
+    ].join(""),
   };
-  io.out.write(flags.json ? `${printableJson(json, 2)}\n` : renderText(notes.length));
+  io.out.write(flags.json ? `${printableJson(json, 2)}\n` : renderLayout(layout, paint, width));
   return exitCode[verdict];
 }

@@ -94,28 +94,25 @@ test.serial("the README's animation shows the run that `npm start` produces", (t
 
 const leaseStudy = `$ npx quorate run docs/example/study-lease.yaml --vary leaderLease=1s,2s,3s,4s
 …
-  case            write outage             requests failed    longest wait       consistency  lost
-                                                                                              writes
-  leaderLease=1s  median 1.09 s to         median none,       median 1.19 s,     no reads     none
-                  1.49 s, worst 1.47 s     worst 2.94 %       worst 1.50 s
-  leaderLease=2s  median 1.89 s to         median 4.26 %,     median 1.57 s,     no reads     none
-                  2.30 s, worst 2.35 s to  worst 14.6 %       worst 1.95 s
-                  2.93 s
-  leaderLease=3s  median 2.79 s,           median 18.3 %,     median 1.57 s,     no reads     none
-                  worst 3.18 s to 3.59 s   worst 27.8 %       worst 2.58 s
-  leaderLease=4s  median 3.88 s,           median 30.8 %,     median 1.57 s,     no reads     none
-                  worst 4.38 s             worst 47.7 %       worst 3.14 s
+  leaderLease  write outage,     write outage,     requests         requests      longest   longest
+               median            worst             failed, median   failed,       wait,     wait,
+                                                                    worst         median    worst
+  1s           1.09 s to 1.41 s  1.47 s to 1.86 s  none             2.94 %        1.19 s    1.50 s
+  2s           1.89 s            2.35 s to 2.93 s  4.26 %           14.6 %        1.57 s    1.95 s
+  3s           2.79 s            3.18 s to 3.59 s  18.3 %           27.8 %        1.57 s    2.58 s
+  4s           3.88 s            4.38 s to 4.94 s  30.8 %           47.7 %        1.57 s    3.14 s
+  In every row: consistency no reads; lost writes none.
 …
 worst seed: npx quorate run docs/example/study-lease.yaml --seed 2 --set leaderLease=4s
 …`;
 
 const baselineStudy = `$ npx quorate run docs/example/isolated-region.yaml --baseline --seeds 1..5
 …
-  case                 updates overwritten    longest wait                   longest lag
-✖ dynamodb (AP)        median 318, worst 335  median 3.48 ms, worst 3.61 ms  median 20.7 s,
-                                                                             worst 20.8 s
-✖ dynamodb, no faults  median 242, worst 250  median 3.30 ms, worst 3.46 ms  median 613 ms,
-                                                                             worst 663 ms
+  case                 updates            updates           longest      longest   longest   longest
+                       overwritten,       overwritten,      wait,        wait,     lag,      lag,
+                       median             worst             median       worst     median    worst
+✖ dynamodb (AP)        318                335               3.48 ms      3.61 ms   20.7 s    20.8 s
+✖ dynamodb, no faults  242                250               3.30 ms      3.46 ms   613 ms    663 ms
   In every row: requests failed none; write outage none seen; consistency not linearizable.
 …`;
 

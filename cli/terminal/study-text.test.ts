@@ -1,6 +1,9 @@
 import test from "ava";
 import { parse } from "csv-parse/sync";
 import seedrandom from "seedrandom";
+import { toTimeMetric } from "../../properties/metrics/bounds.ts";
+import { formatOutageCell } from "../../properties/outcome/availability-cells.ts";
+import type { CaseFacts } from "../../properties/results/case-facts.ts";
 import type {
   CaseSample,
   MeanEstimate,
@@ -10,6 +13,7 @@ import type {
 } from "../../properties/results/study-result.ts";
 import { StudyCollector } from "../../properties/study/collector.ts";
 import { toSampleMeasure, unknownCapacityName } from "../../properties/study/findings.ts";
+import { createStudyScorecard } from "../../properties/study/study-scorecard.ts";
 import { formatRunsCsv } from "../../reports/study/runs-csv.ts";
 import { renderLayout } from "./layout.ts";
 import { createStudyLayout, renderStudyOutcome } from "./study-text.ts";
@@ -111,6 +115,54 @@ test("an unfinished outage makes the statistics above it lower bounds", (t) => {
   t.regex(renderWith(4), /b +4 s +at least 6 s +5\n.*b +at least 4 s +uncertain/s);
   t.regex(renderWith(1), /b +4 s to 5 s +at least 6 s/);
   t.regex(renderWith(1), /5 of 5 seeds \(worst: at least 6 s\)/);
+});
+
+/** The bounds are in seconds. The run has the cell and the facts of a real one. */
+function boundedOutage([lower, upper]: readonly number[]): Fields {
+  const [until, maxLength] = [lower! * 1e6, upper! * 1e6];
+  const period = { from: 0, until, maxLength, isPartial: true } as const;
+  const amount = toSampleMeasure(toTimeMetric({ lower: until, upper: maxLength }));
+  const { text } = formatOutageCell(period);
+  return {
+    metrics: { longestOutage: amount },
+    findings: [{ ...outage(1).findings![0]!, amount }],
+    facts: { outage: period, writes: { losses: [] } } as unknown as CaseFacts,
+    cells: [{ key: "longestOutage", heading: "Write outage", text, size: until, isStandard: true }],
+  };
+}
+
+for (const [title, runs, median, worst] of [
+  ["the median run", "1-1 2-9 3-3", "2 s to 3 s", "3 s to 9 s"],
+  ["the shortest run", "1-9 2-2 3-3", "2 s to 3 s", "3 s to 9 s"],
+  ["one of three equal runs", "2-9 2-2 2-2", "2 s", "2 s to 9 s"],
+  ["an unfinished median run", "1-1 2-Infinity 3-3", "2 s to 3 s", "at least 3 s"],
+  ["an unfinished longest run", "1-1 2-2 3-Infinity", "2 s", "unfinished after 3 s"],
+] as const)
+  test(`the outcome, table and page agree on statistics with the bounds of ${title}`, (t) => {
+    const bounds = runs.split(" ").map((each) => each.split("-").map(Number));
+    const study = collectValues(["a", "b"], (v, seed) =>
+      boundedOutage(v === "a" ? bounds[seed - 1]! : [1, 1]),
+    );
+    const text = render(study).replaceAll(/\s+/g, " ");
+    t.true(text.includes(` a ${median} for some keys ${worst} for some keys `), text);
+    t.regex(text, new RegExp(`(was|from) ${median} at v=a`));
+    t.true(text.includes(`(worst: ${worst})`), text);
+    const cell = createStudyScorecard(study, study.points, []).rows[0]!.cells[0]!;
+    t.is(
+      cell.text.replaceAll(/\s/g, " "),
+      `Median ${median} for some keys, worst ${worst} for some keys`,
+    );
+  });
+
+test("a study prints each authored note once, and names the seed of one that varies", (t) => {
+  const study = collectValues(["1", "2"], (_, seed) => [
+    { note: "The queue is short.", controlNotes: ["Writes wait."] },
+    { case: "b", note: `It took ${seed} s.` },
+  ]);
+  t.deepEqual(
+    [...render(study).match(/(?<=note {3}).*/g)!],
+    ["a: The queue is short.", "b: It took 1 s. (seed 1)", "Writes wait."],
+  );
 });
 
 test("a pause that is only latency is no outage", (t) => {

@@ -18,6 +18,7 @@ import {
   formatStatistic,
   formatStudyOutcome,
   isOnlyLatency,
+  listAuthorNotes,
   omitRepeatedMetrics,
 } from "../../properties/study/study-wording.ts";
 import { countOf } from "../../sim/parts/text/number-text.ts";
@@ -80,7 +81,8 @@ export function createStudyLayout(data: Study, options: StudyTextOptions) {
   const notes = [
     ...describeAnswer(study, verbose ? Infinity : maxListedValues, verbose),
     detail && `${detail}.`,
-    ...(study.warnings ?? []),
+    ...(study.warnings ?? []).map((text) => `warning: ${text}`),
+    ...listAuthorNotes(points),
     assumed && `The delay is ${assumed}.`,
     kept.size < points.length &&
       `Not shown: ${countOf(points.length - kept.size, "case")}. --verbose shows all.`,

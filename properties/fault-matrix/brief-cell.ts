@@ -21,9 +21,9 @@ export const listCutOff = (cell: MatrixCell): readonly ZoneImpact[] =>
     cell.facts?.zones?.some((each) => each.isCutOff && getZoneName(each) === zone),
   );
 
-/** True if the run is CP, and served no client that was cut off. */
+/** True if the run served no client that was cut off. Its cell names any label other than CP. */
 export const stopsMinority = (cell: MatrixCell): boolean =>
-  cell.cap?.text === "CP" && listCutOff(cell).every(({ share }) => share === 1);
+  cell.cap !== undefined && listCutOff(cell).every(({ share }) => share === 1);
 
 /** Lists lost data and wrong results. These are never shortened. */
 export function listDamage({
@@ -83,7 +83,7 @@ export function abbreviateCell(
     isThrottled && "throttling",
     !writes && !reads && interruption,
     ...effects.filter((each) => !(isStopped && each === staleReplica)),
-    cap && omitted.length === 0 && formatCapLabel(cap.text),
+    cap && (omitted.length === 0 || cap.text !== "CP") && formatCapLabel(cap.text),
   ]);
 }
 

@@ -19,7 +19,7 @@ export function createMatrixScorecards(
 ): Record<"main" | "brief" | "others", Scorecard> {
   const cpColumns = columns.filter((name) => {
     const divided = cells.filter((each) => each.column === name && listCutOff(each).length > 0);
-    return divided.length > 0 && divided.every(stopsMinority);
+    return divided.some(({ cap }) => cap?.text === "CP") && divided.every(stopsMinority);
   });
   const healthy = cells.filter(({ row }) => row === healthyRow);
   function toRow(...similar: (readonly MatrixCell[])[]): ScorecardRow {

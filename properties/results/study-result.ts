@@ -79,6 +79,10 @@ export interface FindingCount extends SampleFinding {
 export interface CaseSample {
   readonly case: string;
   readonly label?: string;
+  /** The author's note on the case. A study keeps that of the lowest seed. */
+  readonly note?: string;
+  /** The notes of the controls that do not have their default values. */
+  readonly controlNotes?: readonly string[];
   /** The identical cases that ran once, as this case. */
   readonly mergedCases?: readonly string[];
   readonly system?: string;
@@ -159,7 +163,15 @@ export interface StudyPoint
   extends Variant,
     Pick<
       CaseSample,
-      "case" | "label" | "mergedCases" | "isControl" | "bug" | "keyMetrics" | "deadline"
+      | "case"
+      | "label"
+      | "note"
+      | "controlNotes"
+      | "mergedCases"
+      | "isControl"
+      | "bug"
+      | "keyMetrics"
+      | "deadline"
     > {
   readonly scenario: string;
   /** The index of the same case with the first values or, if nothing is varied, of the first case. */

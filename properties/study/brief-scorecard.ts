@@ -74,5 +74,13 @@ export function createBriefScorecard(
   });
   const [subject, ...keys] = hasCases ? ["Case", ...varied] : varied;
   const headings = [...keys, ...columns.map(({ heading }) => heading)];
-  return { subject: subject!, columns: headings, keyColumns: keys.length, rows, notes: [] };
+  return {
+    subject: subject!,
+    columns: headings,
+    keyColumns: keys.length,
+    // A study of one run has the table of that run.
+    hasUnwrappedCells: varied.length > 0 || points.some(({ runs }) => runs > 1),
+    rows,
+    notes: [],
+  };
 }

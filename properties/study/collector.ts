@@ -40,6 +40,8 @@ class PointColumns {
   readonly capLabels = new Map<string, number>();
   readonly cells = new CellCounts();
   expectation: Record<Verdict, number> | undefined;
+  /** A note can quote a metric of its run. */
+  noteDependsOnSeed = false;
   /** The lowest seed describes the point. */
   first!: { seed: number; position: number; system: string | undefined; name: PointName };
   readonly key: string;
@@ -53,6 +55,7 @@ class PointColumns {
     const { verdict, tone, expectation, metrics, findings = [], system, ...rest } = sample;
     const { fingerprint: _, identicalTo: __, facts, cells = [], ...description } = rest;
     const row = this.rows.size;
+    this.noteDependsOnSeed ||= row > 0 && sample.note !== this.first.name.note;
     if (row === 0 || seed < this.first.seed) {
       const name = { scenario, values, ...(baseline && { baseline }), ...description };
       this.first = { seed, position, system, name };
@@ -203,7 +206,14 @@ export class StudyCollector {
     const names = all.map(({ first }) => first.name);
     const points = all.map(
       (
-        { first: { name, position }, expectation, findings, capLabels, cells },
+        {
+          first: { name, position, seed },
+          noteDependsOnSeed,
+          expectation,
+          findings,
+          capLabels,
+          cells,
+        },
         index,
       ): StudyPoint => {
         const { runs, units } = sorted[index]!;
@@ -234,6 +244,7 @@ export class StudyCollector {
         return {
           ...name,
           ...links,
+          ...(noteDependsOnSeed && name.note && { note: `${name.note} (seed ${seed})` }),
           runs: runs.seeds.length,
           ...(capLabels.size > 0 && {
             capLabels: Object.fromEntries(

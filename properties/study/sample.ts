@@ -14,6 +14,9 @@ import { sampleCells } from "./study-cells.ts";
 
 export function sampleCases(result: RunResult): CaseSample[] {
   const chosen = result.lead?.metrics?.length ? createRunScorecard(result).columns : undefined;
+  const controlNotes = (result.controls ?? []).flatMap(
+    (each) => (each.value !== each.default && each.note) || [],
+  );
   return result.cases.map((each, index) => {
     const label = getCaseLabel(result, each);
     // All files have the same key metrics, and every system in a file is a subject.
@@ -31,6 +34,8 @@ export function sampleCases(result: RunResult): CaseSample[] {
         metrics: { ...sample.metrics, firstMonthCost: { value: cost, unit: "$" } },
       }),
       ...(label !== each.name && { label }),
+      ...(each.note && { note: each.note }),
+      ...(controlNotes.length > 0 && { controlNotes }),
       ...(isControl && { isControl }),
       ...(bug && { bug }),
       ...(keyMetrics.length > 0 && { keyMetrics }),

@@ -17,6 +17,7 @@ import {
   formatStatistic,
   formatStudyOutcome,
   isOnlyLatency,
+  listAuthorNotes,
   omitRepeatedMetrics,
 } from "./study-wording.ts";
 
@@ -93,7 +94,12 @@ export function createStudyScorecard(
       cells: columns.map(({ describe }) => joinCells(describe(point), points)),
     };
   });
-  return { subject: "Case", columns: columns.map(({ heading }) => heading), rows, notes: [] };
+  return {
+    subject: "Case",
+    columns: columns.map(({ heading }) => heading),
+    rows,
+    notes: listAuthorNotes(shown),
+  };
 }
 
 /** In a study of several scenarios, the rows of each start with its own outcome. */

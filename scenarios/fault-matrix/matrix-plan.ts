@@ -101,12 +101,11 @@ export async function planMatrix(
     `Not tried: ${skipped > 0 ? `${countOf(skipped, "fault")} on machines with the same roles as a tested one, ` : ""}${faults === "each" ? "pairs of faults" : "other pairs, three faults"}, packet loss, clock faults, lost disks and overload.`,
     ...(unused.length > 0 ? [`Not used from the file: ${unused.join(", ")}.`] : []),
   ];
-  const describeColumns = (describe: (column: DeployedColumn) => string, separator: string) =>
-    [...new Set(planned.map(describe))].join(separator);
+  const describeColumns = (describe: (column: DeployedColumn) => string) =>
+    [...new Set(planned.map(describe))].join(" or ");
   const setup = describeColumns(
     ({ hold, assumedRate }) =>
       `${assumedRate ? `an assumed ${assumedRate} requests/s, ` : ""}faults of ${hold} s`,
-    "; or ",
   );
   return {
     faults,
@@ -123,7 +122,7 @@ export async function planMatrix(
             `The downtime leaves out what was not tried, and these kinds without a rate: ${unrated.join(", ")}.`,
           ]
         : []),
-      `Each fault lasted ${describeColumns(({ hold, assumedRate }) => `${hold} s${assumedRate ? ` at an assumed request rate of ${assumedRate}/s` : ""}`, " or ")}.`,
+      `Each fault lasted ${describeColumns(({ hold, assumedRate }) => `${hold} s${assumedRate ? ` at an assumed request rate of ${assumedRate}/s` : ""}`)}.`,
       ...omissions,
     ],
   };

@@ -124,7 +124,7 @@ test("comparisons and studies say that a lag is assumed, and name its settings",
     writeFileSync(join(cli.directory, "g.json"), JSON.stringify(both));
     const run = await cli.type("run", "g.json", "--seed=1", "--no-report");
     t.regex(run.out, new RegExp(`dynamodb: ${subject} lag is assumed \\(settings ${setting}`));
-    t.regex(study.out, new RegExp(`^delay: assumed \\(settings ${setting}`, "m"));
+    t.regex(study.out, new RegExp(`^  note +The delay is assumed \\(settings ${setting}`, "m"));
   }
 });
 

@@ -47,7 +47,7 @@ test("shards merge into the whole matrix, and a missing one is not a pass", asyn
   // A failover is shown as in its own run, although the writes resume.
   t.regex(
     (await run("merge 1/results.jsonl 2/results.jsonl")).out,
-    /^ {2}crash.* storage-a\b.*unavailable for/m,
+    /^ {2}crash.* storage-a\b.* {2}[\d.]+ s/m,
   );
 });
 
@@ -90,8 +90,11 @@ test("yearly downtime says that it counts only outages", async (t) => {
   );
   const { out } = await run("run a.yaml --faults each --out out");
   const pages = readdirSync(path("out")).filter((name) => name.endsWith(".html"));
-  for (const text of [out, readFileSync(path(`out/${pages[0]}`), "utf8")])
-    t.regex(text.replaceAll(/\s+/g, " "), /downtime per year.*counts only outages, not scattered/);
+  t.regex(out.replaceAll(/\s+/g, " "), /per year, at your rates .*It counts only outages/);
+  t.regex(
+    readFileSync(path(`out/${pages[0]}`), "utf8"),
+    /downtime per year.*counts only outages, not scattered/,
+  );
 });
 
 test("yearly downtime matches the closed form for two of three", async (t) => {

@@ -86,7 +86,13 @@ function splitGrid(grid: Scorecard, size: number): readonly Scorecard[] {
     const rows = grid.rows
       .map((row) => ({ ...row, cells: row.cells.slice(...range) }))
       .filter(({ cells }) => cells.some(Boolean));
-    return { ...grid, columns: grid.columns.slice(...range), rows, wrapsNames: true };
+    return {
+      ...grid,
+      columns: grid.columns.slice(...range),
+      rows,
+      wrapsNames: true,
+      requiredColumns: size,
+    };
   }).filter(({ rows }) => rows.length > 0);
 }
 

@@ -31,7 +31,7 @@ async function sweep(t: ExecutionContext, file: string, metric: string, ...flags
   const text = flatten(out);
   const { points } = JSON.parse(readFileSync(join(directory, "out/summary.json"), "utf8"));
   t.like(points[0].metrics[metric], { p50: singles[1].value, worst: singles[0].value });
-  t.true(text.includes(`median ${median}`) && text.includes(`worst ${worst}`), out);
+  t.true(new RegExp(` ${median}( [a-z]+)* ${worst} `).test(text), out);
   t.true(text.includes(`run a.yaml --seed ${singles[0].seed} `), out);
   t.notRegex(text, /read back|fewer than 100/);
   const affected = singles.filter(({ value }) => value > 0).length;
@@ -65,7 +65,7 @@ workload: { rate: 20/s, requests: add-one, keys: 5 }
 faults: [{ at: 1s, isolate: eu-west-1, for: 6s }]
 duration: 8s`;
   const { text, count } = await sweep(t, file, "overwrittenUpdates", "--baseline");
-  t.true(text.includes(`. Updates overwritten ${count}, and on 3 of 3 seeds`), text);
+  t.true(text.includes(`note Updates overwritten ${count}, and on 3 of 3 seeds`), text);
   t.regex(text, /outcome: ✖ Updates overwritten rose from \d+ without faults to \d+ with them/);
 });
 
@@ -77,7 +77,7 @@ faults: [{ at: 1s, isolate: index-leader, for: 4s }]
 duration: 6s
 expect: { metrics: { indexLagMax: { max: 5s } } }`;
   const { text } = await sweep(t, file, "indexLagMax");
-  t.regex(text, /case (index lag max|longest lag) .* expect: met on 3 of 3 seeds/);
+  t.regex(text, /case (index lag max|longest lag), .* expect: met on 3 of 3 seeds/);
 });
 
 test("a study reports an overload that burst capacity hides", async (t) => {
@@ -120,7 +120,7 @@ test("a study of one seed has the table of that run", async (t) => {
 test("a study shows the range of an outage that few requests measured", async (t) => {
   const file = "systems: [dynamodb]\nfaults: [{ at: 10s, crash: leader, for: 20s }]\nduration: 40s";
   const out = await runFile(t, file, "--vary workload.rate=1/s,10/s --seeds 1..5 --jobs 1");
-  t.regex(out, /rate=1\/s +median 301 ms to/);
+  t.regex(out, /^ {2}1\/s +301 ms to/m);
   t.regex(out, /outage was 301 ms to 3.80 s at workload.rate=1\/s and 1.98 s to 2.44 s at 10\/s/);
   t.notRegex(out, /[≥≤]|at least/);
 });

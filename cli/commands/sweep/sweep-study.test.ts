@@ -235,13 +235,13 @@ test("a study on a worker without the file equals its single runs [needs redis-s
 });
 
 for (const command of ["run", "sweep"])
-  test(`${command} prints a failing study in 40 lines, and its worst seed replays`, async (t) => {
+  test(`${command} prints a failing study in 400 words, and its worst seed replays`, async (t) => {
     const text = `${crash}seeds: 3\nexpect: {maxOutage: 2.3s}\nvary: {leaderLease: [2s, 2.5s, 3s]}`;
     const { run, json, read } = createProject(t, text);
     const { code, out } = await run(`${command} a.yaml --baseline --jobs 1 --out out`);
     t.is(code, 1);
-    t.true(out.trimEnd().split("\n").length <= 40, out);
-    t.regex(out, /\noutcome: ▲ .*Writes unavailable on 3 of 3 seeds/);
+    t.true(out.split(/\s+/).length <= 400, out);
+    t.regex(out, /(note +|outcome: ▲ )Writes unavailable on 3 of 3 seeds/);
     t.is(read("out/runs.csv").trimEnd().split("\n").length, 1 + 3 * 3 * 2);
     const points: StudyPoint[] = JSON.parse(read("out/summary.json")).points;
     const single = await json(`${/worst seed: npx quorate (.*)/.exec(out)![1]} --no-report`);

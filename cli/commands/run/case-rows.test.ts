@@ -2,7 +2,7 @@ import test from "ava";
 import type { CaseFacts } from "../../../properties/results/case-facts.ts";
 import type { CaseResult } from "../../../properties/results/run-result.ts";
 import { count, createSampleCheck } from "../../../reports/test/sample/case.ts";
-import { listCaseRows } from "./case-rows.ts";
+import { listCaseLines, listCaseRows } from "./case-rows.ts";
 import { createResult } from "./sample-result.test-helper.ts";
 import { collapseSpaces } from "./stored-run.test-helper.ts";
 
@@ -11,10 +11,11 @@ const ms = (value: number) => ({ value, unit: "ms" });
 const requests = { total: 952, served: 952, failures: [], throttledAttempts: 0, longestWait: 3e7 };
 const noWrites = { acknowledged: 0, checked: 0, losses: [] };
 
-/** Returns each row as "name: value". */
+/** Returns each row and labeled line as "name: value". */
 function listRows(given: Partial<CaseFacts>, rest: Partial<CaseResult> = {}, showsPrice = true) {
   const facts = { requests, writes: noWrites, ...given };
-  const rows = listCaseRows(createResult({ facts, ...rest }), facts, showsPrice);
+  const result = createResult({ facts, ...rest });
+  const rows = [...listCaseRows(result, facts, showsPrice), ...listCaseLines(result.cases[0]!)];
   return rows.map((row) => collapseSpaces(row.join(": ")));
 }
 
@@ -97,12 +98,11 @@ test("a failover shows its outage, its phases and the latency around it", (t) =>
       },
     },
   );
-  t.deepEqual(rows.slice(1, 4), [
-    "outage: writes unavailable for 1.51 s",
+  t.deepEqual(rows.slice(1, 3), ["outage: writes unavailable for 1.51 s", "failovers: 1"]);
+  t.deepEqual(rows.slice(-2), [
+    "write latency: p99 3 ms before faults, 1.42 s during",
     "cause: 1.09 s of failure detection and 416 ms of waiting for the old lease",
-    "failovers: 1",
   ]);
-  t.is(rows.at(-1), "write latency: p99 3 ms before faults, 1.42 s during");
 });
 
 test("the rows claim that no write was lost only if all were checked", (t) => {

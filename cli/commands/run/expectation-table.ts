@@ -117,7 +117,7 @@ function listRows(run: RunResult, each: CaseResult): readonly ExpectationRow[] {
 function describeResult({ verdict, expected, notGuaranteed, limit }: PropertyResult): string {
   if (verdict === "unknown") return "undecided";
   if (expected === "broken")
-    return verdict === "broken" ? "failed as predicted" : "did not fail as predicted";
+    return verdict === "broken" ? "failed as predicted" : "passed unexpectedly";
   if (verdict === "broken") return "failed";
   return notGuaranteed && !limit ? "met, not guaranteed" : "met";
 }

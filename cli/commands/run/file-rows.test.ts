@@ -192,9 +192,9 @@ faults: [{at: 1s, outage: west, for: 3s}]`,
     `systems: [dynamodb, postgresql]
 workload: {rate: 60/s, clients: 1}
 faults: [{at: 1s, kill: leader, for: 6s}, {at: 1s, kill: followers, for: 6s}]`,
-    /was killed.*The faults differ/,
-    /dynamodb: [\d.]+ % of requests failed \(the retry quota/,
-    /^(?!(.*dynamodb: [\d.]+ % of requests failed){2})/,
+    /was killed.*Other cases: --verbose/,
+    /dynamodb [\d.]+ % .* note dynamodb: the retry quota/,
+    /^(?!(.*dynamodb: the retry quota){2})/,
   ],
   [
     "a large rise in latency is a finding",
@@ -219,6 +219,7 @@ test("failed conditions leave out requests that waited for the final healing", a
 workload: {rate: 10/s, requests: {put-if-absent: 1}, keys: 3}
 faults: [{at: 2s, crash: routers}]
 duration: 14s`,
+    "--verbose",
   );
   // Only the first put of each of the three keys meets its condition.
   t.regex(text, /requests 18 of \d+ served.*still-waiting.*; 15 writes failed a condition/);

@@ -25,7 +25,8 @@ export function renderQuestion(request: RunRequest, paint: Paint, width: number)
 
 /** A run of many seeds takes long, so its inputs are printed before it starts. */
 export const renderShortHeader = (request: RunRequest, paint: Paint, width: number): string =>
-  `${renderQuestion(request, paint, width)}${renderLayout({ tables: [listInputs(request)] }, paint, width)}\n`;
+  renderQuestion(request, paint, width) +
+  renderLayout({ tables: [listInputs(request)] }, paint, width);
 
 /** Lists the user's changes, table and workload, with what was assumed about them. */
 export function listInputs(request: RunRequest): readonly Field[] {

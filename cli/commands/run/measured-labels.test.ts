@@ -26,7 +26,7 @@ expect: { metrics: { availability: { min: 1 } } }`;
 
 test("expectations, comparisons, studies and pages name the run's deadline", async (t) => {
   const { run, type, folder, read } = createFile(t, limited);
-  t.regex((await run("--no-report")).out, /Failed: served within 1\ss at least 1/);
+  t.regex((await run("--no-report")).out, /✖ served within 1\ss +at least 100 % .* failed/);
   const timeout = ["--set", "client.timeout=300ms"];
   for (const text of [
     (await run(...timeout, "--out", folder, "--no-shrink")).out,

@@ -146,7 +146,7 @@ function assertRequests(t: ExecutionContext, run: StoredRun, expected: RequestCo
   t.is(measures.requestsThrottled?.value ?? 0, expected.throttled);
 
   const [row = ""] =
-    / requests [\d,]+ of [\d,]+ served(, [\d,]+ \w+ \(.*?\))*/.exec(run.text) ?? [];
+    / requests [\d,]+ of [\d,]+ served(, [\d,]+ \w+( \(.*?\))?)*/.exec(run.text) ?? [];
   t.regex(row, new RegExp(` ${formatCount(expected.served)} of ${formatCount(expected.total)} `));
   const unserved = (expected.total - expected.served - expected.throttled) / expected.total;
   assertPercent(t, readSummaryCell(run, "Requests failed"), /([\d.]+) %/, unserved);
@@ -161,7 +161,7 @@ function assertRequests(t: ExecutionContext, run: StoredRun, expected: RequestCo
       count,
       `${name} in results.json`,
     );
-    t.is(findNumber(row, new RegExp(`([\\d,]+) ${name} \\(`)), count, `${name} in "${row}"`);
+    t.is(findNumber(row, new RegExp(`([\\d,]+) ${name}\\b`)), count, `${name} in "${row}"`);
   }
 }
 

@@ -34,21 +34,21 @@ function withFiles(t: ExecutionContext, files: Record<string, string> = {}) {
   };
 }
 
-test("npm start answers the five topics briefly and writes only pages, and each fits one screen alone", async (t) => {
+test("npm start answers the five topics briefly and writes only pages, and each is brief alone", async (t) => {
   const { run, read, has, measure } = withFiles(t);
   const { scripts } = JSON.parse(
     readFileSync(new URL("../../../package.json", import.meta.url), "utf8"),
   );
   const command = `run ${coreScenarios.join(" ")} --seed 7`;
   t.true(scripts.start.endsWith(`${command} --report-only`));
-  const { code, out, text, lines } = await run(`${command} --report-only --out o`);
+  const { code, out, text } = await run(`${command} --report-only --out o`);
   t.is(code, 0);
-  const blocks = out.split("\n\n");
+  const blocks = out.split(/\n\n(?=\S)/);
   t.deepEqual(
     blocks.slice(0, -1).map((block) => /^([\w-]+): [^?]+\?\n/.exec(block)?.[1]),
     [...coreScenarios],
   );
-  t.true(lines <= 22 * coreScenarios.length, out);
+  t.true(text.split(" ").length <= 550, out);
   t.true(measure("o") <= 12e6);
   t.regex(
     text,
@@ -60,7 +60,7 @@ test("npm start answers the five topics briefly and writes only pages, and each 
   const links = [...page.matchAll(/href="([^"#]+)#case-\d"/g)].map(([, link]) => has(`o/${link}`));
   t.deepEqual(links, Array(16).fill(true));
   for (const name of coreScenarios)
-    t.true((await run(`run ${name} --seed 1 --no-report`)).lines <= 44, name);
+    t.true((await run(`run ${name} --seed 1 --no-report`)).text.split(" ").length <= 450, name);
 });
 
 test("the labels of cp-vs-ap change with the run", async (t) => {
@@ -143,7 +143,7 @@ test("an overview names an override, and a study says that a setting changed not
   const { run } = withFiles(t, { "a.yaml": healthy, "b.yaml": healthy });
   t.regex(
     (await run("run a.yaml b.yaml --set W=3 --no-report")).text,
-    /a\.yaml: [^?]*\? Setup: [^?]* Changed settings: \w+=3\. Your options apply to every case/,
+    /a\.yaml: [^?]*\? [^?]* note Changed settings: \w+=3\. note Your options apply to every case/,
   );
   const { text } = await run("run leader-crash --vary electionTimeout=1s,3s --seed 1 --no-report");
   t.regex(text, /outcome: ▲ [^;]* did not change with electionTimeout/);

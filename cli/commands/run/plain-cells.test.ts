@@ -33,8 +33,8 @@ test.serial(
       "healthy GSI | 8.01 ms | 70.1 ms | 5 of 29 | none | none",
     ])
       t.true(text.includes(`\n  ${row}\n`), row);
-    const prose = text.replaceAll("\n", " ");
-    t.regex(prose, /For 1\.92 s if it is the leader, because .* the old lease of 2 s must pass/);
+    const prose = text.replaceAll(/\s+/g, " ");
+    t.regex(prose, /For 1\.92 s when the leader crashes\. .* outwait the old lease \(2 s\)/);
     t.regex(prose, /Cassandra's driver can send a third of the minority's requests to unreachable/);
     t.regex(prose, /One key lives in one partition/);
     t.notRegex(text, /✖|checks? passed/);

@@ -132,7 +132,7 @@ test("control characters in results are not written to the terminal", async (t) 
   t.false(json.out.includes("\u001b"));
 });
 
-test("changed settings are shown before the run, and --verbose shows all settings", async (t) => {
+test("changed settings are shown, and --verbose shows all settings", async (t) => {
   const { type } = createTestCli(t);
   const words = ["run", "all-well", "--seed", "7", "--no-report", "--set"];
   const few = await type(...words, "leaderLease=3s", "--set", "client.timeout=2s");

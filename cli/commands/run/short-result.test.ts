@@ -30,7 +30,7 @@ const createCrash = (second: number): FaultBand =>
     until: (second + 1) * 1e6,
   }) as FaultBand;
 
-test("every failed check is shown in full, even past 40 lines", (t) => {
+test("every failed check is shown in full, however many there are", (t) => {
   const properties = Array.from({ length: 12 }, (_, index) =>
     createSampleCheck(`check-${index}`, "invariant", `Statement ${index} is always true.`, {
       verdict: "broken",
@@ -92,4 +92,27 @@ test("faults that had no effect are distinguished from injected ones", (t) => {
   const evidence = { faults: 3, requestsServed: 1, ...writes, skipped: [] };
   const result = createResult({ faults: [1, 3, 5, 7].map(createCrash), evidence });
   t.is(findFault(result), "The run has 4 crashes. Of these, 3 took effect.");
+});
+
+test("a failed guarantee, an unchecked expectation and a pass that cannot last each have a row", (t) => {
+  const limit = { subject: "a long name ".repeat(9), range: "at most 0", measured: "0" };
+  const properties = [
+    createSampleCheck("guarantee", "history", "It holds.", { verdict: "broken" }),
+    createSampleCheck("limit", "figure", "It is 0.", { expectation: "holds", limit }),
+  ];
+  const unchecked = [
+    { name: "idle", label: "idle", reason: "it had no reads" },
+    {
+      name: "limit",
+      label: "limit",
+      reason: "a queue grows",
+      steadyState: { metric: "lost", duration: 1 },
+    },
+  ];
+  const writes = { writesAttempted: 1, writesAcknowledged: 1, writesReadBack: 1 };
+  const evidence = { faults: 0, requestsServed: 1, ...writes, skipped: [], unchecked };
+  const text = render({ ...createResult({ properties, evidence }), verdict: "broken" });
+  t.regex(text, /^✖ guarantee .* failed\n.* at most 0 +0 +met, but cannot last$/m);
+  t.regex(text, /^\? idle .* not checked\n\n✖ Failed: guarantee$/m);
+  t.true(listLines(text).every(({ length }) => length <= 100));
 });

@@ -185,7 +185,9 @@ test("a topic accepts its controls in --set and --vary, and list shows them", as
   t.regex((await type("list hot-partition-throttling")).out, /--set shards=50 \(or 1, 2 or 5\)/);
   t.is((await run("hot-partition-throttling --set partitionWriteLimit=5000")).code, 0);
   t.is((await run("leader-election --set table.wcu=500")).code, 0);
-  const { code, explanation } = await run("leader-election --set preVote=off");
-  t.is(code, 0);
-  t.regex(explanation!, /caused 5 elections and left writes unavailable for at least 3\.67 s/);
+  const changed = await type("run leader-election --seed 7 --set preVote=off --no-report");
+  t.is(changed.code, 0);
+  t.regex(changed.out, /^ {2}follower cut off .*3\.67 s/m);
+  t.regex(changed.out, /caused 5 elections/);
+  t.regex(changed.out, /^ {2}note +With pre-vote/m);
 });

@@ -74,7 +74,7 @@ export function listCaseNotes(result: RunResult, omitsTopology = false): readonl
       if (cause === undefined) continue;
       const rank = tone === "bad" ? noteRanks.severeProblem : noteRanks.mildProblem;
       if (failure === "failed" && hasColumn("requestsServed")) add(cause, rank);
-      else add(formatProblem(problem), rank, "cause");
+      else add(formatProblem(problem), rank, failure === "failed" ? "note" : "cause");
     }
     const unexplained = shown.filter(({ cause }) => cause === undefined).map(formatProblem);
     if (unexplained.length > 0) add(unexplained.join(", "), noteRanks.severeProblem);

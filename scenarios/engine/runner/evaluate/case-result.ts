@@ -194,6 +194,9 @@ export function buildCaseResult(
           ...each,
           label: fillInDeadline(each.label, [availability]),
           statement: fillInDeadline(each.statement, [availability]),
+          ...(each.limit && {
+            limit: { ...each.limit, subject: fillInDeadline(each.limit.subject, [availability]) },
+          }),
         }
       : each,
   );

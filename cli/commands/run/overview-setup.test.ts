@@ -23,6 +23,7 @@ async function readPage(t: ExecutionContext, command: string, files = {}) {
   const { document } = parseHTML(readFileSync(join(directory, "o/overview.html"), "utf8"));
   const sections = [...document.querySelectorAll(".scenario")].map((section) => ({
     setup: collapse(section.querySelector(".setup")?.textContent),
+    summary: collapse(section.querySelector(".setup:not([open]) summary")?.textContent),
     caption: collapse(section.querySelector(".cluster figcaption")?.textContent),
     alternative: collapse(section.querySelector(".cluster svg")?.getAttribute("aria-label")),
     order: [...section.querySelectorAll("h2, .setup, .lesson, .cluster, .picture")].map(
@@ -38,15 +39,15 @@ async function readPage(t: ExecutionContext, command: string, files = {}) {
 test("each topic has its setup and a picture of its cluster, under a title with the databases", async (t) => {
   const { text, title, sections } = await readPage(t, coreScenarios.join(" "));
   t.is(title, "A simulation of DynamoDB, compared with Dynamo and Cassandra");
-  for (const { setup, order } of sections) {
-    t.regex(setup, /^Setup: DynamoDB.* Workload: \d+ requests per second/);
-    t.true(text.includes(setup), "the terminal has the same line");
-    t.deepEqual(order, ["", "setup", "lesson", "cluster", "picture"]);
+  for (const { setup, summary, order } of sections) {
+    t.regex(setup, /^Setup: .*DynamoDB.* Workload: \d+ requests per second/);
+    t.true(text.includes(summary.replace("Setup:", "setup")), "the terminal has the same line");
+    t.deepEqual(order, ["", "lesson", "setup", "cluster", "picture"]);
   }
   t.true(sections.reduce((sum, { bytes }) => sum + bytes, 0) < 40_000);
   const [election, quorum, cap, gsi, hot] = sections;
 
-  t.regex(election!.setup, /Fault at 1 s for 4 s: the leader crashed, a follower crashed, or /);
+  t.regex(election!.setup, /Fault at 1 s for 4 s: the leader crashed\..*: a follower crashed\./);
   t.regex(election!.alternative, /old leader, down.*new leader, waiting/);
   t.is(election!.count(".film-lease"), 1);
 
@@ -56,19 +57,19 @@ test("each topic has its setup and a picture of its cluster, under a title with 
 
   t.regex(
     cap!.setup,
-    /DynamoDB \(strong reads\), Dynamo, or Cassandra \(reads and writes at ONE\)/,
+    /DynamoDB \(strong reads\)\..*Dynamo\..*Cassandra \(reads and writes at ONE\)/,
   );
   t.regex(cap!.caption, /separates zone a from zones b, c\. .* this attempt is not served/);
   t.regex(cap!.alternative, /zone a: leader.*zone c: follower/);
   t.is(cap!.count(".film-arrow"), 3, "the write, and two appends that are lost");
   t.is(cap!.count(".film-cut"), 1);
 
-  t.regex(gsi!.setup, /a GSI \(provisioned, 200 RCU and 10 WCU\).* crashed in 1 case\.$/);
+  t.regex(gsi!.setup, / crashed\..*a GSI \(provisioned, 200 RCU and 10 WCU\).*gsiMinQueueSize=20/);
   t.regex(gsi!.alternative, /table leader.*old GSI leader, down/);
   t.regex(gsi!.caption, /the GSI, where \S+ receives it 1\.95 s after/);
   t.is(gsi!.count(".film-arrow"), 1);
 
-  t.regex(hot!.setup, /10,000 WCU\..* 1 key or 1 key in 50 shards, 50 KB items.* No fault\.$/);
+  t.regex(hot!.setup, /10,000 WCU\..* 1 key, .* 1 key in 50 shards, 50 KB items.* No fault\./);
   // The workload has 243 writes of 50 WCU in 6 s.
   t.regex(hot!.caption, /busiest of 10 partitions received 2,025 WCU .* limit is 1,000\.$/);
   const countBars = (tone: string) => hot!.count(`rect[fill="var(--${tone})"]`);
@@ -94,9 +95,12 @@ controls: { wcu: { set: table.wcu, values: [100, 200] } }`;
       "--rate 30/s --item-bytes 2KB --duration 2s",
       /30 requests per second .* for 2 s, .* 2 KB items/,
     ],
-    ["--system mongodb", /Setup: MongoDB[^.]*\. Workload: .* a secondary crashed\./],
+    ["--system mongodb", /MongoDB[^.]*\. Workload: .* a secondary crashed\./],
   ] as const)
-    t.regex((await runOverview(t, `a.yaml b.yaml --no-report ${flags}`, files)).text, expected);
+    t.regex(
+      (await runOverview(t, `a.yaml b.yaml --no-report --verbose ${flags}`, files)).text,
+      expected,
+    );
 });
 
 test("other deployments have a setup, a title and a legible picture", async (t) => {
@@ -106,7 +110,7 @@ test("other deployments have a setup, a title and a legible picture", async (t) 
     "b.yaml": `${plain}table: { regions: [us-east-1, eu-west-1] }`,
   });
   t.is(title, "A simulation of PostgreSQL, MySQL and DynamoDB");
-  t.regex(sections[0]!.setup, /^Setup: PostgreSQL.* or MySQL.* 3 faults occurred\.$/);
+  t.regex(sections[0]!.setup, /PostgreSQL.* 3 faults occurred\..*MySQL.* 3 faults occurred\./);
   t.regex(sections[1]!.setup, /in 2 Regions\. Workload of 2 groups of clients, per group: 10 req/);
   t.deepEqual([".film-zone", '.film-zone[x="0"]'].map(sections[1]!.count), [4, 2]);
 });

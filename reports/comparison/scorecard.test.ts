@@ -130,7 +130,7 @@ test("only a guarantee is blue, and an anomaly that the level allows is amber", 
       ["bad", "Not linearizable", undefined],
     ],
   );
-  t.is(headline, "Of 4 configurations, 2 returned inconsistent results, and 2 showed no problem.");
+  t.is(headline, "Of 4 configurations, 2 returned inconsistent results and 2 showed no problem.");
 });
 
 test("a failed check of the outage's length is not a violation of consistency", (t) => {

@@ -21,7 +21,7 @@ import {
 import type { ComparedSystem, Comparison } from "../../properties/results/comparison-result.ts";
 import type { FaultBand, MeasuredCase } from "../../properties/results/run-result.ts";
 import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
-import { countOf, lengthText } from "../../sim/parts/text/number-text.ts";
+import { countOf, instantText } from "../../sim/parts/text/number-text.ts";
 import { groupBy } from "../statistics/collections.ts";
 import { describeFaultBand } from "../text/fault-descriptions.ts";
 import { describeMissingFeatures } from "./column-text.ts";
@@ -123,10 +123,9 @@ function writeHeadline(systems: readonly ComparedSystem[]): string {
     systems.length > maxNamedSystems &&
     groups.some(([, { length }]) => length < systems.length)
   ) {
-    const counts = groups.map(([text, { length }]) => `${length} ${text}`);
     const assumed = systems.filter(({ control }) => control?.decides.length).length;
     const caveat = assumed > 0 ? ` In ${assumed}, a violation depends on an assumption (*).` : "";
-    return `Of ${countOf(systems.length, "configuration")}, ${counts.slice(0, -1).join(", ")}, and ${counts.at(-1)}.${caveat}`;
+    return countFindings(stated, systems.length) + caveat;
   }
   return groups
     .map(([text, group]) =>
@@ -135,6 +134,20 @@ function writeHeadline(systems: readonly ComparedSystem[]): string {
         : `${joinWithAnd(group.map(({ name }) => name))} ${text}.`,
     )
     .join(" ");
+}
+
+/** Findings of different ranks can overlap, so they are in separate sentences. */
+function countFindings(
+  findings: readonly { readonly text: string | undefined; readonly rank: number }[],
+  total: number,
+): string {
+  const count = (some: typeof findings) =>
+    [...groupBy(some, ({ text }) => text)].map(([text, { length }]) => `${length} ${text}`);
+  const first =
+    findings.length > total ? findings.filter(({ rank }) => rank === findings[0]!.rank) : findings;
+  const others = count(findings.slice(first.length));
+  const rest = others.length > 0 ? ` Of all ${total}, ${joinWithAnd(others)}.` : "";
+  return `Of ${countOf(total, "configuration")}, ${joinWithAnd(count(first))}.${rest}`;
 }
 
 /** Each kind of problem has its own place in the list, so that the sentences have a fixed order. */
@@ -203,13 +216,15 @@ function describeSettings(system: ComparedSystem): string {
 
 const maxListedFaults = 3;
 
+const formatTime = (time: number): string => instantText(time, time % 1e6 === 0 ? 0 : 1);
+
 export function describeFaults(faults: readonly FaultBand[]): readonly string[] {
   const others = faults.length - maxListedFaults;
   const sentences = faults
     .slice(0, maxListedFaults)
     .map(
       (each) =>
-        `From ${lengthText(each.from)} to ${lengthText(each.until)}, ${describeFaultBand(each)}.`,
+        `From ${formatTime(each.from)} to ${formatTime(each.until)}, ${describeFaultBand(each)}.`,
     );
   return others > 0 ? [...sentences, `The run has ${countOf(others, "more fault")}.`] : sentences;
 }

@@ -190,8 +190,8 @@ test("a PACELC class does not depend on the other systems", async (t) => {
   const { systems } = await compareAsJson(t, words);
   t.like(systems["relational:on"], { givesUpInCut: "availability", givesUpOtherwise: "latency" });
   const { out } = await runCompare(t, `${words},relational:local`);
-  t.regex(out, /minority +minority +majority/);
-  t.regex(out, /^relational +availability .* latency /m);
+  t.regex(out, /minority writes.* minority reads.* majority writes/);
+  t.regex(out, /^Gave up availability\n +relational.*^Gave up latency\n +relational/ms);
 });
 
 test("--set goes to one database by prefix, or to all that have the setting", async (t) => {

@@ -117,7 +117,10 @@ test("comparisons and studies say that a lag is assumed, and name its settings",
     const healthy = { ...file, systems: ["dynamodb"], faults: undefined, duration: "3s" };
     writeFileSync(join(cli.directory, "f.json"), JSON.stringify(healthy));
     const comparison = await cli.type("compare", "f.json", "--seed=1", "--no-report");
-    t.regex(comparison.out, new RegExp(`its ${subject} lag is assumed \\(settings ${setting}`));
+    t.regex(
+      comparison.out.replaceAll(/\s+/g, " "),
+      new RegExp(`its ${subject} lag is assumed \\(settings ${setting}`),
+    );
     const study = await cli.type("run", "f.json", "--seeds=1..2", "--jobs=1", "--no-report");
     t.regex(study.out, /^outcome: .*tale \w+( reads)? after an assumed delay on 2 of 2 seeds/m);
     const both = { ...healthy, systems: ["dynamodb", "cassandra"] };

@@ -14,6 +14,7 @@ import type {
 } from "../../properties/results/comparison-result.ts";
 import { getCheckLabel } from "../../properties/results/lead.ts";
 import type { FaultBand } from "../../properties/results/run-result.ts";
+import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { countOf, instantText, shareText } from "../../sim/parts/text/number-text.ts";
 
 /** Longer lists of takeovers and faults end with the number of the others. */
@@ -162,6 +163,21 @@ export function describeInapplicableFaults(systems: readonly ComparedSystem[]): 
   return `not every database has ${lacking.join(", ")}, so these faults affected only some of them`;
 }
 
+/** Unless `isDetailed`, only the first system with each result has its evidence. */
+function describeUnmetExpectations(systems: readonly SystemOverSeeds[], isDetailed: boolean) {
+  const unmet = systems.flatMap(({ name: system, expectations = [] }) =>
+    expectations.filter(({ verdict }) => verdict !== "holds").map((each) => ({ system, ...each })),
+  );
+  const groups = isDetailed
+    ? unmet.map((each) => [each])
+    : [...groupBy(unmet, ({ verdict, label }) => `${verdict} ${label}`).values()];
+  return groups.map(([first, ...others]) => {
+    const names = others.map(({ system }) => system).join(", ");
+    const result = first!.verdict === "broken" ? "not met" : "not confirmed";
+    return `${first!.system} ${describeExpectations([first!])[0]}${names && `; also ${result} on ${names}`}`;
+  });
+}
+
 /** Describes the checks and assumptions of a comparison over many seeds, with failures first. */
 export function describeSeedResults(
   { systems, notes = [] }: ComparisonOverSeeds,
@@ -184,10 +200,10 @@ export function describeSeedResults(
       return found ? `"${labels[name] ?? name}" ${predicate}: ${found}` : [];
     });
   return [
-    ...list(({ violation: first, expectations }) => [
+    ...list(({ violation: first }) => [
       first && `violates one of its own guarantees on seed ${first.seed}: ${first.reason}`,
-      ...describeExpectations(expectations?.filter(({ verdict }) => verdict !== "holds")),
     ]),
+    ...describeUnmetExpectations(systems, listsPassed),
     ...list(({ notComparable, missingFeatures, control, setup }) => [
       ...(setup?.readWarnings ?? []).map((warning) => `has a warning: ${warning}`),
       notComparable && `was not compared, because ${notComparable}`,

@@ -54,8 +54,9 @@ test("no length limit removes the unmet expectations of many systems", async (t)
   const { out, code } = await compare("--seeds 1..2");
   t.is(code, 1);
   t.regex(out, /^verdict: broken — dynamodb did not meet ".+" on seed 1$/m);
-  t.true(out.split(/\s+/).length <= 750, out);
-  for (const name of systems.split(", ")) t.regex(out, new RegExp(`note +${name} does not meet`));
+  t.true(out.split(/\s+/).length <= 600, out);
+  const others = `also not met on ${systems.replace("dynamodb, ", "")}`;
+  t.is(out.replaceAll(/\s+/g, " ").split(others).length - 1, 2);
 });
 
 test("an expected violation needs only one seed, as in a sweep", async (t) => {

@@ -26,7 +26,7 @@ cases:
   - name: underprovisioned GSI
     label: GSI with {indexWcu} WCU
     note:
-      - The case with {indexWcu} WCU has a shortened queue, no burst capacity and no retries.
+      - This case has a shortened queue, no burst capacity and no retries.
       - Under a lasting load, it throttles {sustainedShare}.
     table: { wcu: 200, rcu: 200, indexes: [{ name: by-state, partitionKey: state, wcu: 10, rcu: 200 }] }
     # Without burst capacity, a short queue fills in seconds instead of minutes.

@@ -32,11 +32,7 @@ const phraseWidth = 27;
  * Renders the columns that fit. If some do not, those with one value for all rows become a line
  * below the table, and any others that have a problem become a second table.
  */
-export function renderScorecardText(
-  scorecard: Scorecard,
-  paint: Paint,
-  width: number,
-): string {
+export function renderScorecardText(scorecard: Scorecard, paint: Paint, width: number): string {
   const { subject, columns, rows, keyColumns = 0, wrapsNames } = scorecard;
   const { hasUnwrappedCells = false, requiredColumns = 0, sharedHeading } = scorecard;
   const measureNames = (max = Infinity) =>
@@ -48,8 +44,11 @@ export function renderScorecardText(
   let names = measureNames(wrapsNames ? phraseWidth : Infinity);
   const all = columns.map((heading, index) => {
     const texts = rows.map(({ cells }) => formatCell(cells[index]));
-    const maxWidth = hasUnwrappedCells ? width - names.width : cellWidth;
-    return { index, texts, ...measureColumn(heading, texts, maxWidth) };
+    const maxWidth =
+      hasUnwrappedCells && index >= keyColumns
+        ? width - names.width - keyColumns * (cellWidth + 2)
+        : cellWidth;
+    return { index, texts, ...measureColumn(heading, texts, Math.max(cellWidth, maxWidth)) };
   });
   // The symbols take two characters, and the last column needs no padding.
   const getSpare = (chosen: typeof all, first = names) =>

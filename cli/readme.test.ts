@@ -108,12 +108,16 @@ worst seed: npx quorate run docs/example/study-lease.yaml --seed 2 --set leaderL
 
 const baselineStudy = `$ npx quorate run docs/example/isolated-region.yaml --baseline --seeds 1..5
 …
-  case                 updates            updates           longest      longest   longest   longest
-                       overwritten,       overwritten,      wait,        wait,     lag,      lag,
-                       median             worst             median       worst     median    worst
-✖ dynamodb (AP)        318                335               3.48 ms      3.61 ms   20.7 s    20.8 s
-✖ dynamodb, no faults  242                250               3.30 ms      3.46 ms   613 ms    663 ms
+  case                 updates            updates         longest   longest   write       write
+                       overwritten,       overwritten,    wait,     wait,     outage in   outage in
+                       median             worst           median    worst     eu-west-1   us-east-1
+✖ dynamodb (AP)        318                335             3.48 ms   3.61 ms   none seen   none seen
+✖ dynamodb, no faults  242                250             3.30 ms   3.46 ms   –           –
   In every row: requests failed none; write outage none seen; consistency not linearizable.
+
+  case                 longest lag, median  longest lag, worst
+  dynamodb (AP)        20.7 s               20.8 s
+  dynamodb, no faults  613 ms               663 ms
 …`;
 
 /** Runs the study of an example file as docs/topics.md shows it, and checks any transcript. */

@@ -179,7 +179,7 @@ test("a topic accepts its controls in --set and --vary, and list shows them", as
     const study = await type(
       `run hot-partition-throttling --vary ${name}=1,5 --seed 1 --no-report`,
     );
-    t.regex(study.out, /key in 1 shard, .*\n.*key in 5 shards, /);
+    t.regex(study.out, /key in 1 shard +1 .*\n.*key in 5 shards +5 /);
     t.regex(study.out, /none at 5 \(key in …\)/);
   }
   t.regex((await type("list hot-partition-throttling")).out, /--set shards=50 \(or 1, 2 or 5\)/);

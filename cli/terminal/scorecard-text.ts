@@ -33,7 +33,7 @@ const phraseWidth = 27;
  * below the table, and any others that have a problem become a second table.
  */
 export function renderScorecardText(scorecard: Scorecard, paint: Paint, width: number): string {
-  const { subject, columns, rows, keyColumns = 0, wrapsNames } = scorecard;
+  const { subject, columns, rows, keyColumns = 0, pairedColumns = [], wrapsNames } = scorecard;
   const { hasUnwrappedCells = false, requiredColumns = 0, sharedHeading } = scorecard;
   const measureNames = (max = Infinity) =>
     measureColumn(
@@ -68,7 +68,14 @@ export function renderScorecardText(scorecard: Scorecard, paint: Paint, width: n
   let omitted: typeof all = [];
   // Related columns are neighbors, so no problem overtakes another.
   for (const column of varied) {
-    const fits = omitted.length === 0 && getSpare([...shown, column]) >= 0;
+    const isPaired = (first: number) => pairedColumns.includes(columns[first]!);
+    const partner = varied.filter(
+      (each) =>
+        !shown.includes(each) &&
+        Math.abs(each.index - column.index) === 1 &&
+        isPaired(Math.min(each.index, column.index)),
+    );
+    const fits = omitted.length === 0 && getSpare([...shown, column, ...partner]) >= 0;
     if (fits || shown.length < Math.max(keyColumns + 1, span)) shown.push(column);
     else if (hasProblem(column) || column.index < requiredColumns) omitted.push(column);
   }
@@ -109,6 +116,7 @@ export function renderScorecardText(scorecard: Scorecard, paint: Paint, width: n
   const rest = {
     subject,
     keyColumns,
+    pairedColumns,
     columns: repeated.map(({ index }) => columns[index]!),
     rows: rows
       .filter(({ absence }) => !absence)

@@ -9,6 +9,8 @@ export interface Scorecard {
   readonly columns: readonly string[];
   /** The number of leading columns that identify a row. Every part of a split table has them. */
   readonly keyColumns?: number;
+  /** The headings of the columns that stay with the next one if the table is split. */
+  readonly pairedColumns?: readonly string[];
   /** The names are long phrases, so the terminal wraps them before it wraps a cell. */
   readonly wrapsNames?: boolean;
   readonly rows: readonly ScorecardRow[];

@@ -25,6 +25,7 @@ function listStatisticColumns(
     const isSplit = spreads.some((it) => it && abbreviate(it.median) !== abbreviate(it.worst));
     return (isSplit ? (["median", "worst"] as const) : (["worst"] as const)).map((statistic) => ({
       heading: isSplit ? `${heading}, ${statistic}` : heading,
+      isPaired: statistic === "median",
       cells: spreads.map((spread): ScorecardCell | undefined => {
         if (spread === undefined) return undefined;
         const text = abbreviate(spread[statistic]) + describeCoverage(spread, study.points);
@@ -78,6 +79,7 @@ export function createBriefScorecard(
     subject: subject!,
     columns: headings,
     keyColumns: keys.length,
+    pairedColumns: columns.flatMap(({ heading, isPaired }) => (isPaired ? heading : [])),
     // A study of one run has the table of that run.
     hasUnwrappedCells: varied.length > 0 || points.some(({ runs }) => runs > 1),
     rows,

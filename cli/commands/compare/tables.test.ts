@@ -143,7 +143,7 @@ test("a study of the GSI's delay shows its median, and calls a missed target ass
   t.notRegex(out, /gsiDelay=3ms/);
   const expect = { metrics: { indexLagP50: { max: "5ms" } } };
   const missed = await study({ ...writes, expect }, "lagProfile=conservative,measured");
-  t.regex(missed.out, /^outcome: .* missed after an assumed delay on 3 of 3 seeds/m);
+  t.regex(missed.out, /^ {2}note .* missed after an assumed delay on 3 of 3 seeds/m);
 });
 
 test("transactions from a flag need a file's table to have them", async (t) => {

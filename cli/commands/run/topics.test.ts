@@ -48,7 +48,7 @@ test.serial("a study of the hot key's shards concludes about throttling", async 
   const line =
     "run hot-partition-throttling --vary workload.shards=1,4 --seed 1 --no-report --jobs 1";
   const { out } = await createCatalogCli(t).type(...line.split(" "));
-  t.regex(out, /^outcome: .*Attempts throttled was \d+(\.\d)? % .* and none at 4/m);
+  t.regex(out, /^ {2}note +Attempts throttled was \d+(\.\d)? % .* and none at 4/m);
 });
 
 function createTopicCli(t: ExecutionContext, files: Record<string, string> = {}) {
@@ -75,10 +75,7 @@ test.serial(
     const run = createTopicCli(t, { "copy.yaml": await readTopic(name) });
     for (const scenario of [name, "copy.yaml"]) {
       const out = await run(`run ${scenario} --vary workload.shards=2,4`);
-      t.deepEqual(out.match(/^. \S.*shards=\d +none/gm)?.map(collapseSpaces), [
-        " workload.shards=2 none",
-        " workload.shards=4 none",
-      ]);
+      t.deepEqual(out.match(/^. \S.* {2}none/gm)?.map(collapseSpaces), [" 2 none", " 4 none"]);
       t.regex(
         out,
         /^outcome: . Attempts throttled did not change with workload.shards: it was none/m,

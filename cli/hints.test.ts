@@ -93,6 +93,6 @@ test("N, R, W and --duration give the same runs as the other names", async (t) =
 test("a replication factor above the number of nodes gets a warning", async (t) => {
   const { type } = createUser(t, { "a.yaml": `systems: cassandra\n${brief}` });
   const { out } = await type("run a.yaml --no-report --set replicationFactor=5");
-  t.regex(out, /replication factor is 5, but the cluster has only 3 nodes, and QUORUM needs 3/);
+  t.regex(out, /replication factor is 5, but the cluster has only 3 nodes, and QUORUM needs\s+3/);
   t.notRegex((await type("run a.yaml --no-report")).out, /has only/);
 });

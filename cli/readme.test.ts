@@ -114,7 +114,7 @@ const baselineStudy = `$ npx quorate run docs/example/isolated-region.yaml --bas
 ✖ dynamodb (AP)        318                335             3.48 ms   3.61 ms   none seen   none seen
 ✖ dynamodb, no faults  242                250             3.30 ms   3.46 ms   –           –
   In every row: requests failed none; write outage none seen; consistency not linearizable.
-
+…
   case                 longest lag, median  longest lag, worst
   dynamodb (AP)        20.7 s               20.8 s
   dynamodb, no faults  613 ms               663 ms

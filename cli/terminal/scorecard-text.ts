@@ -187,8 +187,10 @@ const paintCell = (cell: ScorecardCell | undefined, paint: Paint): Cell => ({
 });
 
 /** Only lost data and wrong results are marked. The cells state every other problem in words. */
-const getSymbol = ({ cells, isMarked }: ScorecardRow): string =>
-  (isMarked ?? cells.some((cell) => cell?.tone === "bad")) ? toneSymbols.bad : " ";
+export const isMarkedRow = ({ cells, isMarked }: ScorecardRow): boolean =>
+  isMarked ?? cells.some((cell) => cell?.tone === "bad");
+
+const getSymbol = (row: ScorecardRow): string => (isMarkedRow(row) ? toneSymbols.bad : " ");
 
 /** Returns a column's minimum width, and the widths at which its cells and its heading wrap less. */
 function measureColumn(heading: string, texts: readonly string[], maxWidth: number) {

@@ -56,7 +56,7 @@ export function renderStudyOutcome(
 const maxPoints = 16;
 const maxListedValues = 6;
 
-/** Returns the tables, the notes and the command that replays the worst run. */
+/** Returns the answer, the tables, the notes and the command that replays the worst run. */
 export function createStudyLayout(data: Study, options: StudyTextOptions) {
   const study = withServedLatencies(data);
   const { width, formatReplay, verbose } = options;
@@ -78,8 +78,11 @@ export function createStudyLayout(data: Study, options: StudyTextOptions) {
   );
   const detail = verbose ? study.outcome.detail : abbreviateDetail(study);
   const assumed = describeAssumedDelay(study);
+  const findings = describeAnswer(study, verbose ? Infinity : maxListedValues, verbose);
+  // The values that meet the user's expectations are the answer, unless they differ by case.
+  const isAnswer = findings.length === 1 && points.some(({ expectation }) => expectation);
   const notes = [
-    ...describeAnswer(study, verbose ? Infinity : maxListedValues, verbose),
+    ...(isAnswer ? [] : findings),
     detail && `${detail}.`,
     ...(study.warnings ?? []).map((text) => `warning: ${text}`),
     ...listAuthorNotes(points),
@@ -89,6 +92,7 @@ export function createStudyLayout(data: Study, options: StudyTextOptions) {
   ];
   const title = points.some(({ runs }) => runs > 1) ? "worst seed" : "full report";
   return {
+    answer: isAnswer ? findings[0] : undefined,
     tables: [
       ...(scorecard.columns.length > scorecard.keyColumns! ? [scorecard] : []),
       ...statistics,

@@ -132,7 +132,7 @@ testRule(
     ],
     [
       ["late", "busy"].map((reason) => ({ caveats: [skip("x", reason)] })),
-      like({ caveats: [{ name: "x", runs: 2, reason: "the most common caveat: busy" }] }),
+      like({ caveats: [{ name: "x", runs: 2, reason: "most often: busy" }] }),
     ],
     [[{ skipped: [skip("x")] }], like({ skipped: [{ reason: "idle" }] })],
   ],

@@ -112,7 +112,7 @@ export class EvidenceTotals {
       checks: sortByKey(this.checks).map(([name, count]) => ({ name, runs: count })),
       skipped: summarizeReasons(this.reasons, "most often because "),
       ...(this.caveats.size > 0 && {
-        caveats: summarizeReasons(this.caveats, "the most common caveat: "),
+        caveats: summarizeReasons(this.caveats, "most often: "),
       }),
     };
   }

@@ -82,6 +82,7 @@ export interface ScenarioSource {
 }
 
 export const defaultFileName = "scenario.yaml";
+export const defaultQuestion = "How do the systems in this file handle its workload and faults?";
 
 const missingSystems = "expected a line such as systems: [mongodb, cassandra:QUORUM]";
 
@@ -214,8 +215,7 @@ function readCase(opened: OpenedCase, modules: SystemModules): ParsedCase {
   ];
   const built = scenario({
     name,
-    question:
-      fields.question?.line() ?? "How do the systems in this file handle its workload and faults?",
+    question: fields.question?.line() ?? defaultQuestion,
     ...(picture && { lead: { picture: picture.oneOf(leadPictures, "the name of a picture") } }),
     source: name,
     file: {

@@ -35,8 +35,10 @@ Gave up both
 ✖ relational:local               43.3 %    79.8 %    5 s       7.35 %  21
 
   fault  From 2 s to 62 s, zone a was partitioned from zones b and c.
+  note   cassandra:ONE: available, as no outage lasted to the partition's end
   note   cassandra:QUORUM: no stale reads seen, but not guaranteed
   note   mongodb:majority+local: no stale reads seen, but not linearizable
+  note   The results with ✖ violate no guarantee at these settings.
 
 Outages and setups: --verbose
 verdict: holds

@@ -7,6 +7,7 @@ import {
   formatOutageBounds,
   listUnservedColumns,
 } from "../../../properties/outcome/availability-cells.ts";
+import { isAvailableOnAllSides } from "../../../properties/outcome/cap.ts";
 import { namedColumns, standardColumns } from "../../../properties/outcome/case-cells.ts";
 import { describeCaseOutcome } from "../../../properties/outcome/case-outcome.ts";
 import { getColumnResult } from "../../../properties/outcome/column-result.ts";
@@ -79,6 +80,9 @@ export function createBriefTable(scorecard: Scorecard, comparison: Comparison) {
     const { cells, absence } = rows[systems.indexOf(system)]!;
     const violations = !absence && describeCaseOutcome(getColumnResult(system)).otherViolations;
     return [
+      ...(!absence && isAvailableDespiteFailures(getColumnResult(system))
+        ? ["available, as no outage lasted to the partition's end"]
+        : []),
       ...cells.flatMap((cell) => cell?.note ?? []),
       ...(violations ? [lowerFirst(violations.text)] : []),
     ];
@@ -92,6 +96,12 @@ export function createBriefTable(scorecard: Scorecard, comparison: Comparison) {
     omitted: omitted.columns.length === 0 ? [] : [groupByCap(omitted, systems)],
     listNotes,
   };
+}
+
+function isAvailableDespiteFailures(result: MeasuredCase): boolean {
+  const facts = getCaseFacts(result);
+  const counts = facts.sides?.flatMap(({ reads, writes }) => [reads, writes]) ?? [];
+  return isAvailableOnAllSides(facts) === true && counts.some(({ sent, served }) => served < sent);
 }
 
 function omitColumns(scorecard: Scorecard, indexes: readonly number[]): Scorecard {

@@ -72,6 +72,7 @@ export async function compareSeeds(
     .filter(Boolean)
     .join(". ");
   const {
+    answer,
     tables,
     lines: studyNotes,
     closing,
@@ -79,6 +80,7 @@ export async function compareSeeds(
   const layout = {
     title: subject,
     question: results.question,
+    answer,
     tables: verbose
       ? [...tables, renderColumnNotes(results.systems, describeSetup, paint, width)]
       : tables,

@@ -31,6 +31,7 @@ import { collectInputs, listInputPaths } from "../../run-store/stored-inputs.ts"
 import type { Io } from "../../terminal/io.ts";
 import { type LabeledLine, type ResultTable, renderLayout } from "../../terminal/layout.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
+import { isMarkedRow } from "../../terminal/scorecard-text.ts";
 import { createPaint, type Field, getOutputWidth, type Paint } from "../../terminal/terminal.ts";
 import { updateStoreIndex } from "../stored/store-index.ts";
 import { createBriefTable } from "./brief-table.ts";
@@ -143,6 +144,8 @@ function renderText(
       .map((it) => `${capitalize(it)}.`),
   ];
   const verdict = decideComparison(systems);
+  if (verdict === "holds" && table.rows.some(isMarkedRow))
+    sharedNotes.push("The results with ✖ violate no guarantee at these settings.");
   const unchecked = describeUnchecked(comparison.unchecked);
   const layout = {
     title: `${scenario}, seed ${seed}${seedFrom === "given" ? "" : ` (${seedFrom})`}`,

@@ -2,6 +2,7 @@
 
 import { describeAssumption } from "../../../properties/outcome/standing-text.ts";
 import { getCaseLabel, getCheckLabel } from "../../../properties/results/lead.ts";
+import { getMetrics } from "../../../properties/results/metric-aliases.ts";
 import type {
   CaseResult,
   PropertyResult,
@@ -14,12 +15,15 @@ import {
   indented,
   type Paint,
   renderColumns,
+  renderParagraph,
   splitWords,
   verdictSymbols,
   widestCell,
 } from "../../terminal/terminal.ts";
 
 interface ExpectationRow {
+  /** The case, if the run has several. */
+  readonly group: string | undefined;
   readonly expectation: string;
   readonly limit?: string | undefined;
   readonly measured?: string | undefined;
@@ -67,8 +71,19 @@ export function renderExpectations(run: RunResult, paint: Paint, width: number):
     " ",
     ...rows.map(({ verdict }) => (verdict === "holds" ? " " : verdictSymbols[verdict])),
   ];
+  const headings = [
+    "",
+    ...rows.map(({ group }, index) =>
+      group === undefined || group === rows[index - 1]?.group
+        ? ""
+        : renderParagraph(group, width, paint.bold),
+    ),
+  ];
   return cells
-    .map((row, index) => symbols[index] + indented(renderColumns([row], widths)).slice(1))
+    .map(
+      (row, index) =>
+        headings[index]! + symbols[index] + indented(renderColumns([row], widths)).slice(1),
+    )
     .join("");
 }
 
@@ -88,14 +103,15 @@ function fitColumns(cells: readonly (readonly Cell[])[], width: number): readonl
 }
 
 function listRows(run: RunResult, each: CaseResult): readonly ExpectationRow[] {
-  const prefix = formatPrefix(run, each);
+  const group = run.cases.length > 1 ? getCaseLabel(run, each) : undefined;
   const unchecked = each.evidence?.unchecked ?? [];
   const checked = listChecks(each).map((check): ExpectationRow => {
     const { name, limit, expectation: verdict = check.verdict } = check;
     const { steadyState } = unchecked.find((it) => it.name === name) ?? {};
     const outlook = steadyState ? `, but ${steadyState.duration ? "cannot" : "may not"} last` : "";
     return {
-      expectation: prefix + (limit?.subject ?? getCheckLabel(check, run.lead)),
+      group,
+      expectation: limit?.subject ?? getCheckLabel(check, run.lead),
       limit: limit?.range,
       measured: limit?.measured,
       result: describeResult(check) + outlook,
@@ -106,7 +122,8 @@ function listRows(run: RunResult, each: CaseResult): readonly ExpectationRow[] {
     .filter(({ steadyState }) => !steadyState)
     .map(
       ({ label, scope, isOmitted }): ExpectationRow => ({
-        expectation: (isOmitted && scope ? `${scope}: ` : prefix) + label,
+        group,
+        expectation: (isOmitted && scope ? `${scope}: ` : "") + label,
         result: "not checked",
         verdict: "unknown",
       }),
@@ -141,5 +158,5 @@ export function listExpectationNotes(run: RunResult): readonly LabeledLine[] {
 
 /** The latency rows cover only served requests, so they can be far below such a measured value. */
 function countsFailedRequests({ metric = "" }: PropertyResult, result: CaseResult): boolean {
-  return metric.includes("Latency") && result.measures[metric]?.lower !== undefined;
+  return metric.includes("Latency") && getMetrics(result)[metric]?.lower !== undefined;
 }

@@ -10,6 +10,7 @@ import {
   optionsByPath,
   toFlagName,
 } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
+import { defaultQuestion } from "../../../scenarios/scenario-file/scenario-reader.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { findScenario, readCatalogText } from "../../catalog/catalog.ts";
 import type { SystemFlag } from "../../catalog/system-suffix.ts";
@@ -88,10 +89,18 @@ export async function runMatrix(
   const request = { ...base, plan: { ...base.plan, matrix }, inputs: { tables: content.tables } };
   const formatter = createSweepFormatter(io, request);
   const title = `${scenario.name}: ${countOf(matrix.cells.length, "cell")}, ${formatSeedRange(seeds)}`;
+  // The question of a demonstration is about its own faults, which the matrix replaces.
+  const isOwnQuestion =
+    file && !text && !scenario.isDemonstration && scenario.question !== defaultQuestion;
+  const question = isOwnQuestion ? scenario.question : undefined;
   const summary = await runSweep(io, request, {
     ...formatter,
     renderHeader: () =>
-      renderLayout({ title }, createPaint(io.out, io, flags.color), getOutputWidth(io.out)),
+      renderLayout(
+        { title, question },
+        createPaint(io.out, io, flags.color),
+        getOutputWidth(io.out),
+      ),
     describeFindings: () => ({}),
     renderEnding(report) {
       const worst = report.summary.matrix?.cells[0];

@@ -58,7 +58,9 @@ export function renderSweepResults(
     .map((each) => (typeof each === "string" ? each.replace(/^\n/, "") : each));
   const lines = parts.flatMap(({ lines = [] }) => lines);
   const closing = parts.map(({ closing = "" }) => closing).join("");
-  return (renderLayout({ tables, lines, closing }, paint, width) + (closing ? "" : "\n")).slice(1);
+  const answer = parts.find((each) => each.answer)?.answer;
+  const text = renderLayout({ answer, tables, lines, closing }, paint, width);
+  return (text + (closing ? "" : "\n")).replace(/^\n/, "");
 }
 
 /** Says what a passing verdict does not cover. */

@@ -34,6 +34,7 @@ conflict-resolution|last-write-wins,last-writer-wins,lww,sibling,vector-clock,sh
 multi-tenan|tenant,noisy-neighbor
 composite-key|compound-key,sort-key,key-design
 symmetr|leaderless,peer-to-peer
+thundering-herd|retry-storm,stampede,load-spike
 aggregat|materialized-view`;
 
 /** Names of settings, keys, flags, faults and commands, which are too common to search for. */

@@ -153,3 +153,6 @@ function explainBounds(metric: string, { lower, upper }: Bounds): string {
     ? "the survival of some acknowledged writes could not be checked: use more keys, so that fewer are overwritten"
     : "the run did not show its end: raise the duration, or give each fault an end";
 }
+
+/** Returns the µs per unit of an outage metric, which is in ms except in the library's results. */
+export const getOutageScale = (unit: string): number => (unit === "µs" ? 1 : 1_000);

@@ -1,7 +1,7 @@
 /** The scorecard's columns for the metrics and checks that a scenario or a flag names. */
 
 import { minOutage } from "../../sim/client/outage.ts";
-import { getBounds, isPrecise } from "../metrics/bounds.ts";
+import { getBounds, getOutageScale, isPrecise } from "../metrics/bounds.ts";
 import { findMetricRecord, formatMetric, getMetricLabel } from "../metrics/metric-labels.ts";
 import { findLeadLabel, getCheckLabel } from "../results/lead.ts";
 import type { Measure } from "../results/measure.ts";
@@ -72,7 +72,8 @@ export function describeMeasure(name: string, measure: Measure): ScorecardCell {
   const { value, unit } = measure;
   const { lower, upper } = getBounds(measure);
   if (states === "outage") {
-    const bounds = { lower: 1_000 * lower, upper: 1_000 * upper };
+    const scale = getOutageScale(unit);
+    const bounds = { lower: scale * lower, upper: scale * upper };
     return bounds.lower < minOutage
       ? { text: "None seen" }
       : { tone: "degraded", text: capitalize(formatOutageBounds(bounds)) };

@@ -3,7 +3,7 @@
 import { getLength, minOutage } from "../../sim/client/outage.ts";
 import { describePlaces } from "../facts/place-names.ts";
 import type { Bounds } from "../metrics/bounds.ts";
-import { toTimeMetric } from "../metrics/bounds.ts";
+import { getOutageScale, toTimeMetric } from "../metrics/bounds.ts";
 import { formatOutageBounds } from "../outcome/availability-cells.ts";
 import { getOutageBounds } from "../outcome/fact-text.ts";
 import type { CaseFacts } from "../results/case-facts.ts";
@@ -24,10 +24,10 @@ export const listSidesOfColumn = ({ sides = [] }: CaseFacts, heading: string) =>
       heading.endsWith(`, ${position} side`) || heading.endsWith(` in ${describePlaces(places)}`),
   );
 
-const toBounds = ({ value, isLowerBound, upper }: SampleMeasure): Bounds => ({
-  lower: value,
-  upper: isLowerBound ? (upper ?? Infinity) : value,
-});
+function toBounds({ value, unit, isLowerBound, upper }: SampleMeasure): Bounds {
+  const perMs = 1_000 / getOutageScale(unit);
+  return { lower: value / perMs, upper: (isLowerBound ? (upper ?? Infinity) : value) / perMs };
+}
 
 /** A cell that shows a metric takes that metric's bounds, so that the table agrees with the outcome. */
 export function findCellBounds(
@@ -51,7 +51,7 @@ export function findCellBounds(
   const own = outage ? getOutageBounds(outage) : { lower: size, upper: size };
   const isMinority = sides.some(({ position }) => position === "minority");
   const measure = (isMinority && metrics.minorityOutage) || metrics.longestOutage;
-  const length = measure && Math.round(1_000 * measure.value);
+  const length = measure && Math.round(1_000 * toBounds(measure).lower);
   const isShown = length !== undefined && (length < minOutage ? 0 : length) === size;
   return {
     metric: key,

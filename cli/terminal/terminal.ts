@@ -119,6 +119,21 @@ export function renderColumns(
   return lines.map((line) => `${line.trimEnd()}\n`).join("");
 }
 
+/** Narrows the columns until they fit, but none below its longest word. */
+export function fitColumns(cells: readonly (readonly Cell[])[], width: number): readonly number[] {
+  const words = cells.map((row) =>
+    row.map(({ text }) => ({ text: [text].flat().flatMap(splitWords) })),
+  );
+  const widths = cells[0]!.map((_, column) => widestCell(cells, column) + 2);
+  const minWidths = widths.map((_, column) => widestCell(words, column) + 2);
+  for (let excess = widths.reduce((sum, each) => sum + each, -width); excess > 0; excess -= 1) {
+    const slack = widths.map((each, column) => each - minWidths[column]!);
+    const max = Math.max(...slack);
+    if (max > 0) widths[slack.indexOf(max)]! -= 1;
+  }
+  return widths;
+}
+
 export type Field = readonly [name: string, value: string];
 
 /** Makes one field of each text, with the name next to the first one only. */

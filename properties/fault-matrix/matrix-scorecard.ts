@@ -76,9 +76,12 @@ export function createMatrixScorecards(
     cpColumns.length < columns.length
       ? ` for ${joinWithAnd(cpColumns.map((name) => `"${name}"`))}`
       : "";
+  const isAlwaysCp = cells.every(
+    (each) => !cpColumns.includes(each.column) || (each.cap?.text ?? "CP") === "CP",
+  );
   const legend =
     cpColumns.length > 0
-      ? `A partitioned zone is unavailable until the fault ends (CP)${scope}.`
+      ? `A partitioned zone is unavailable until the fault ends${isAlwaysCp ? " (CP)" : ""}${scope}.`
       : [];
   const notable = rows.filter(isNotable);
   const groups = [...groupBy(notable, getSimilarityKey).values()];

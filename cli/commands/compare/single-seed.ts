@@ -1,5 +1,7 @@
 import { dirname, join } from "node:path";
 import { shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
+import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
+import { getColumnResult } from "../../../properties/outcome/column-result.ts";
 import { capitalize } from "../../../properties/outcome/findings.ts";
 import { describeUnchecked } from "../../../properties/outcome/unchecked-expectations.ts";
 import { getCheckName } from "../../../properties/results/check-aliases.ts";
@@ -144,6 +146,8 @@ function renderText(
       .map((it) => `${capitalize(it)}.`),
   ];
   const verdict = decideComparison(systems);
+  if (systems.filter(wasPartitioned).some(servesAfterHealing))
+    sharedNotes.push('"Not served" includes requests that waited until the partition ended.');
   if (verdict === "holds" && table.rows.some(isMarkedRow))
     sharedNotes.push("The results with ✖ violate no guarantee at these settings.");
   const unchecked = describeUnchecked(comparison.unchecked);
@@ -183,6 +187,9 @@ function renderText(
   };
   return renderLayout(layout, paint, width);
 }
+
+const servesAfterHealing = (system: ComparedSystem): boolean =>
+  getCaseFacts(getColumnResult(system)).sides!.some(({ servedAfterHeal }) => servedAfterHeal);
 
 export const formatReportLine = (io: Io, path: string | undefined): string =>
   path === undefined ? "" : `report: ${printable(displayPath(io, path))}\n`;

@@ -12,13 +12,12 @@ import type { Verdict } from "../../../properties/results/verdict.ts";
 import type { LabeledLine } from "../../terminal/layout.ts";
 import {
   type Cell,
+  fitColumns,
   indented,
   type Paint,
   renderColumns,
   renderParagraph,
-  splitWords,
   verdictSymbols,
-  widestCell,
 } from "../../terminal/terminal.ts";
 
 interface ExpectationRow {
@@ -85,21 +84,6 @@ export function renderExpectations(run: RunResult, paint: Paint, width: number):
         headings[index]! + symbols[index] + indented(renderColumns([row], widths)).slice(1),
     )
     .join("");
-}
-
-/** Narrows the columns until they fit, but none below its longest word. */
-function fitColumns(cells: readonly (readonly Cell[])[], width: number): readonly number[] {
-  const words = cells.map((row) =>
-    row.map(({ text }) => ({ text: [text].flat().flatMap(splitWords) })),
-  );
-  const widths = cells[0]!.map((_, column) => widestCell(cells, column) + 2);
-  const minWidths = widths.map((_, column) => widestCell(words, column) + 2);
-  for (let excess = widths.reduce((sum, each) => sum + each, -width); excess > 0; excess -= 1) {
-    const slack = widths.map((each, column) => each - minWidths[column]!);
-    const max = Math.max(...slack);
-    if (max > 0) widths[slack.indexOf(max)]! -= 1;
-  }
-  return widths;
 }
 
 function listRows(run: RunResult, each: CaseResult): readonly ExpectationRow[] {

@@ -42,6 +42,7 @@ import {
   type Cell,
   createPaint,
   type Field,
+  fitColumns,
   getOutputWidth,
   indented,
   type Paint,
@@ -49,7 +50,6 @@ import {
   renderFields,
   renderParagraph,
   table,
-  widestCell,
 } from "../../terminal/terminal.ts";
 import { renderAnswerLine } from "../plan/plan-summary.ts";
 import { addBaseline } from "./baseline.ts";
@@ -364,18 +364,15 @@ function renderBills(bills: Bills, paint: Paint, width: number): string {
   const several = bills.cases.length > 1;
   const blocks = bills.cases.map((bill) => {
     const head = several ? `bill for ${bill.case}` : "bill";
-    return `\n${paint.bold(head)}\n${indented(renderBillTable(bill, paint))}${paragraph(describeBillCapacity(bill))}`;
+    return `\n${paint.bold(head)}\n${indented(renderBillTable(bill, paint, width))}${paragraph(describeBillCapacity(bill))}`;
   });
   return `${blocks.join("")}${several ? "\n" : ""}${paragraph(describeBillPrices(bills))}`;
 }
 
-function renderBillTable(bill: CaseBill, paint: Paint): string {
+function renderBillTable(bill: CaseBill, paint: Paint, width: number): string {
   const cells: readonly (readonly Cell[])[] = [
     billHeads.map((text) => ({ text, paint: paint.dim })),
     ...billRows(bill).map((row) => row.map((text) => ({ text }))),
   ];
-  return renderColumns(
-    cells,
-    billHeads.map((_, column) => widestCell(cells, column) + 2),
-  );
+  return renderColumns(cells, fitColumns(cells, width));
 }

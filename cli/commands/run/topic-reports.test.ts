@@ -72,7 +72,7 @@ test("cp-vs-ap draws every system, and its AP timeouts end once the partition is
   t.true(dynamo! > 0 && dynamo! < 2, `${dynamo} s`);
   t.true(cassandra! > 30 && cassandra! < 36, `${cassandra} s`);
   t.regex(
-    result.explanation!,
+    result.cases[2]!.note!,
     /Cassandra's driver can send a third of the minority's requests to unreachable/,
   );
 });

@@ -37,7 +37,7 @@ controls:
     label: Replicas that a write waits for (W)
     set: [cases.0.settings.writeQuorum, cases.1.settings.writeQuorum, cases.4.settings.writeQuorum]
     values: [1, 2, 3]
-    note: &alone At W=1, a leader that is cut off acknowledges writes alone until its lease expires.
+    note: &alone DynamoDB always uses W=2. At W=1, a leader that is cut off acknowledges writes alone until its lease expires.
   lease:
     label: Leader lease
     set: leaderLease

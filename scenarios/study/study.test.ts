@@ -4,7 +4,7 @@ import type { MetricName } from "../../properties/results/metric-records/metric-
 import { seconds } from "../../sim/kernel/time.ts";
 import { simulate } from "../engine/testing/simulate.ts";
 import { parseScenario } from "../scenario-file/scenario-file.ts";
-import { type StudyOptions, study } from "./study.ts";
+import { runStudy, type StudyOptions, study } from "./study.ts";
 
 const head = "systems: dynamodb-partition\nworkload: { rate: 10/s }\nduration: 4s\n";
 const withCrash = (length: string) =>
@@ -38,6 +38,14 @@ test("a study has the units of a case's metrics", async (t) => {
   t.is(metrics.readLatencyP50?.unit, "µs");
   // @ts-expect-error
   t.is(metrics.longestOutge, undefined);
+});
+
+test("a study's outcome and cells do not depend on its units", async (t) => {
+  const scenario = await parseScenario(withCrash("2s").replace(/rate: [^,}\n]+/, "rate: 5/s"));
+  const [own, base] = [await runStudy(scenario, { seeds: 2 }), await study(scenario, { seeds: 2 })];
+  t.regex(own.outcome.label, /s to \d/);
+  t.is(base.outcome.label, own.outcome.label);
+  t.deepEqual(base.points[0]!.cells, own.points[0]!.cells);
 });
 
 test("an unmet expectation shows in the verdict", async (t) => {

@@ -91,7 +91,7 @@ settings: { clockError: 0s }
 workload: { rate: 20/s, keys: 100, items: 100, writes: 5% }
 faults: [{ at: 5s, join: [storage-a-2, storage-a-3, storage-b-2, storage-b-3], streaming: false }]
 duration: 12s`,
-    /\n2 {2}ring change: An operator starts the join of storage-a-2, .*\n3 {2}stale read/,
+    /\n1 {2}ring change: An operator starts the join of storage-a-2, .*\n2 {2}stale read/,
   ],
   [
     "a Region switch, but not a disabled one",

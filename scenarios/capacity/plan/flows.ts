@@ -78,22 +78,24 @@ export function advanceFlow(
   const units = arrivals * cost;
   consumed.served = arrivals;
   consumed.canceled = 0;
-  let unitsAtPartitions = units;
   if (cost > 0) {
     const largeRead =
       throughput.direction === "read" ? getLargeRead(flow, context.costs) : undefined;
     if (largeRead !== undefined && isLarge(largeRead, throughput)) {
       admitLargeReads(flow, largeRead, arrivals, cost, context);
     } else admitSinglePages(flow, arrivals, cost, sizeFactor, context);
-    if (!bottleneck.isPartition && arrivals > bottleneck.capacity)
-      unitsAtPartitions = bottleneck.capacity * cost;
     const mix = getTransactions(flow, context.costs);
     if (mix !== undefined) cancelConflicts(flow, mix, context);
   }
   flow.requests += arrivals;
   flow.served += consumed.served;
   recordUtilization(resource, throughput, units, context);
-  recordStep(throughput, units, (consumed.served + consumed.canceled) * cost, context);
+  const consumedUnits = (consumed.served + consumed.canceled) * cost;
+  recordStep(throughput, units, consumedUnits, context);
+  // Splits follow consumption, which any other limit lowers for all partitions alike. If their own
+  // limit is the bottleneck, each partition consumes its share of the demand up to that limit.
+  const isPartitionLimited = cost > 0 && bottleneck.isPartition && bottleneck.resource === resource;
+  const unitsAtPartitions = isPartitionLimited ? arrivals * bottleneck.cost : consumedUnits;
   splitBusyPartitions(resource, throughput, unitsAtPartitions / context.step, context);
   for (let position = 0; position < gsis.length; position += 1) {
     writeToGsi(gsis[position]!, arrivals, consumed.served, sizeFactor, context);
@@ -148,9 +150,12 @@ function admitLargeReads(
   if (outcome === undefined) return admitRequests(flow, arrivals, cost, 1, context);
   const reducedCost = cost - largeRead.share * (largeRead.units - outcome.units);
   admitRequests(flow, arrivals, reducedCost, 1, context);
-  const extraFailures = Math.max(0, arrivals * outcome.failedShare - (flow.failed - failedBefore));
+  const admissionFailures = flow.failed - failedBefore;
+  const extraFailures = Math.max(0, arrivals * outcome.failedShare - admissionFailures);
   flow.failed += extraFailures;
-  consumed.served = Math.max(0, consumed.served - extraFailures) * (reducedCost / cost);
+  // An abandoned read fails, but it has consumed the pages that `reducedCost` counts.
+  const extraRejections = Math.max(0, arrivals * outcome.rejectedShare - admissionFailures);
+  consumed.served = Math.max(0, consumed.served - extraRejections) * (reducedCost / cost);
   if (extraFailures === 0) return;
   const attempts = arrivals * outcome.throttledShare;
   flow.throttled += attempts;

@@ -16,6 +16,8 @@ export interface LargeReadOutcome {
   readonly units: number;
   /** The fraction of the flow's requests that fail after their retries. */
   readonly failedShare: number;
+  /** The part of `failedShare` that fails at its first page, and so consumes nothing. */
+  readonly rejectedShare: number;
   /** The throttled attempts per request of the flow. */
   readonly throttledShare: number;
 }
@@ -66,6 +68,7 @@ export function computeLargeReadOutcome(
   return {
     units: Math.min(units, Math.max(pageUnits, consumed)),
     failedShare: (failingShare + share * emptyChance * abandonChance) / (1 + failingShare),
+    rejectedShare: failingShare / (1 + failingShare),
     throttledShare:
       (failingShare * retries.delays.length + debtTimeShare) / (1 + debtTimeShare) +
       share * emptyChance,

@@ -94,3 +94,17 @@ test("sequential keys do not repeat, and overwriting stored items adds no storag
   t.is(growth({ keys: "1e8", stored: "5TB" }), 0);
   t.is(items({ keys: "latest:0.99:1000", stored: "5TB" }), 3.46);
 });
+
+test("writes that a hot GSI partition throttles do not split the table's partitions", (t) => {
+  const { resources } = planCapacity({
+    table: { indexes: [gsi] },
+    load: {
+      rate: "30000/s:1h",
+      writes: "1",
+      keys: "1e9",
+      attributes: "status=1,at=sequential:1e9",
+    },
+  });
+  // The GSI admits 1,000 WCU, which is 250 for each of the table's partitions.
+  t.deepEqual(resources[0]!.partitions, { start: 4, end: 4 });
+});

@@ -229,3 +229,24 @@ test("large writes that arrive at random are throttled although the mean demand 
   t.regex(formatPlanAnswer(plan).sentence, /one write to table my-table needs 380 write units/);
   t.is(planCapacity({ load: { ...load, wcu: "30", start: "in-service" } }).throttledRequests, 0);
 });
+
+const abandonedScans = { requests: "scan=1", wcu: "5", start: "in-service" };
+
+test("abandoned scans consume the table's capacity, and do not split its partitions", (t) => {
+  const { resources, usage } = planCapacity({
+    load: { ...abandonedScans, rcu: "500", stored: "25GB", rate: "20/s:30min" },
+    changes: { "client.retries": "off" },
+  });
+  // A partition splits at 2,400 RCU, which is more than the whole table has.
+  t.deepEqual(resources[0]!.partitions, { start: 3, end: 3 });
+  t.true(isNear(sumUnits(usage, "read"), 500 * (1_800 + 300), 0.01));
+});
+
+test("abandoned scans consume as many units in the plan as in the event simulation", (t) => {
+  const options = {
+    load: { ...abandonedScans, rcu: "100", keys: "600", itemBytes: "4KB", rate: "5/s:20s" },
+    changes: { "client.retries": "off", burstSeconds: "5" },
+  };
+  const [events, plan] = [runEvents(options), planCapacity(options)];
+  t.true(isNear(sumUnits(plan.usage, "read"), sumUnits(events.usage, "read"), 0.1));
+});

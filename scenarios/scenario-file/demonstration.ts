@@ -5,6 +5,7 @@
 
 import type { SystemUnderTest } from "../../properties/contracts/system-checks.ts";
 import { isOwn } from "../engine/overrides/own-expectations.ts";
+import { answersQuestion } from "../engine/runner/evaluate/answer.ts";
 import { resolveClientSettings } from "../engine/runner/prepare/client-settings.ts";
 import type { Case, Expectation, Scenario, Topology } from "../engine/scenario.ts";
 import { isObject } from "../inputs/parsing.ts";
@@ -88,7 +89,7 @@ function toOptionalCase({ column: _, client: own = {}, ...fileCase }: Case, read
     if (editedExpectations.has(each)) return each;
     const { isRequired: _, ...optional } = each;
     // A copy starts with only a `holds` list and no answer, so the user has added anything else.
-    const isAdded = read.answer === undefined && !each.key!.startsWith("holds.");
+    const isAdded = !answersQuestion(read.answer) && !each.key!.startsWith("holds.");
     return { ...(isAdded ? each : optional), origin: "demonstration" };
   });
   const hasRequirements = written.some(({ isRequired }) => isRequired);

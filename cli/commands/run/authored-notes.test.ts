@@ -66,3 +66,17 @@ test("a copy of a demonstration keeps only the notes of its controls", (t) => {
     "note: A <b>lease delays a failover.",
   ]);
 });
+
+test("a note does not make the limits of a demonstration optional", async (t) => {
+  const text = `systems: dynamodb
+demonstration: true
+workload: { rate: 5/s }
+duration: 1s
+expect: { metrics: { writeLatencyP50: { max: 1us } } }
+cases: [{ name: one, note: A caveat. }]`;
+  const { type } = createCatalogCli(t, { "a.yaml": text });
+  const { code } = await type(
+    ..."run a.yaml --seed 1 --set workload.rate=9/s --no-report".split(" "),
+  );
+  t.is(code, 1);
+});

@@ -24,6 +24,7 @@ export async function* checkCopy({
   const copy = topic ? copyTopic(topic) : { ...file, answer: undefined, demonstration: true };
   const scope = topic ? pick([copy, ...copy.cases]) : copy;
   scope.expect = { ...scope.expect, metrics: { requests: { min: 1_000_000 } } };
+  if (topic && seed % 2 === 0) copy.cases[0].note = "A note is not an answer.";
   const controls = Object.entries<FileData>(copy.controls ?? {}).map(
     ([name, { values }]) =>
       `--set=${name}=${pick(Array.isArray(values) ? values : Object.keys(values))}`,

@@ -12,7 +12,7 @@ import type { Progress } from "../engine/run.ts";
 import { describeFaultBands } from "../engine/runner/evaluate/fault-bands.ts";
 import { tool, version } from "../engine/runner/version.ts";
 import type { Scenario } from "../engine/scenario.ts";
-import { readScenario } from "../engine/scenario.ts";
+import { readScenario, resolveScenario } from "../engine/scenario.ts";
 import { caseKeys } from "../engine/scenario-keys.ts";
 import { computeSettleTime } from "../engine/settle-time.ts";
 import {
@@ -110,6 +110,20 @@ export function compare(
   return finish(contenders.map((_, index) => run(index)));
 }
 
+/** Gives every column the clients, requests and faults that the seed draws for a generated scenario. */
+export function drawComparison(
+  sample: Scenario,
+  contenders: readonly Contender[],
+  seed: number,
+): readonly [Scenario, readonly Contender[]] {
+  const { generate: _, ...drawn } = resolveScenario(sample, { seed, changes: {} });
+  const redraw = (each: Contender): Contender => {
+    const ownCase = each.ownCase && drawn.cases[sample.cases.indexOf(each.ownCase)];
+    return ownCase ? { ...each, ownCase } : each;
+  };
+  return [drawn, contenders.map(redraw)];
+}
+
 /**
  * Prepares the shared requests and faults for `compare`, with one run per contender.
  *
@@ -121,6 +135,8 @@ export function planComparison(
   options: CompareOptions,
   original = input,
 ): ColumnPlan<Comparison> {
+  if (input.generate)
+    return planComparison(...drawComparison(input, contenders, options.seed), options);
   const { seed, keepsFaults = false, onProgress } = options;
   const source = withoutColumnLevels(input);
   const columns = contenders.map((each) => inColumn(each, () => setUpColumn(source, each)));

@@ -21,6 +21,7 @@ import {
   type ColumnPlan,
   type CompareOptions,
   type Contender,
+  drawComparison,
   listTimedSystems,
   planComparison,
 } from "./compare.ts";
@@ -45,6 +46,8 @@ export function planTradeOffs(
   contenders: readonly Contender[],
   options: CompareOptions,
 ): ColumnPlan<TradeOffs> {
+  if (scenario.generate)
+    return planTradeOffs(...drawComparison(scenario, contenders, options.seed), options);
   const topology = withFixedLeaders(scenario.topology);
   const faultFree = withoutFaults(withoutColumnLevels({ ...scenario, topology }));
   const normal = planComparison(faultFree, contenders, options, scenario);

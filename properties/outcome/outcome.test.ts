@@ -294,6 +294,8 @@ test("a finding that the answer omits is a sentence that starts with its case", 
   const headline = (cases: RunResult["cases"], main: number): string =>
     formatHeadline(describeOutcome(createRun(cases, { subject, lead: { cases: [main] } })));
   t.is(headline([safe, lossy], 1), 'Sync was slower. In the case "async": 2 writes lost');
+  t.is(headline([safe, lossy], 0), 'Sync was slower. In the case "async": 2 writes lost');
+  t.is(describeOutcome(createRun([safe, lossy], { subject, lead: { cases: [0] } })).tone, "bad");
   t.is(headline([lossy], 0), "Sync was slower; 2 writes lost");
 });
 

@@ -7,7 +7,7 @@
 
 import { isControlRun } from "../facts/violated-checks.ts";
 import { getAnswerWord, isNo } from "../results/capacity-result.ts";
-import { getCaseLabel, selectLeadCases } from "../results/lead.ts";
+import { expectsFailure, getCaseLabel, selectLeadCases } from "../results/lead.ts";
 import type { Outcome, OutcomeTone } from "../results/outcome-result.ts";
 import type { RunCapacity, RunResult, RunSubject } from "../results/run-result.ts";
 import type { Verdict } from "../results/verdict.ts";
@@ -59,11 +59,14 @@ export function describeOutcome(result: RunResult): Outcome {
     ...(detail && detailCaseLabel && { detailCaseLabel }),
   };
   if (cases.length === 1) return { ...headline, cases };
-  const affectedIndex =
-    isAboutSubject || isAboutTable ? -1 : findAffectedCase(result, findings, main);
+  let affectedIndex = -1;
+  if (isAboutSubject) {
+    if (verdict === "holds" && tone !== "bad") affectedIndex = findOmittedCase(result, findings);
+  } else if (!isAboutTable) affectedIndex = findAffectedCase(result, findings, main);
   if (affectedIndex >= 0) {
+    const mainText = formatProblem({ text: label, ...(cause && { cause }) });
     return {
-      label: `${formatProblem({ text: label, ...(cause && { cause }) })} in the case "${mainLabel}"`,
+      label: isAboutSubject ? label : `${mainText} in the case "${mainLabel}"`,
       tone: verdict === "broken" ? tone : "bad",
       detail: findings[affectedIndex]!.problems[0]!.text,
       detailCaseLabel: getCaseLabel(result, result.cases[affectedIndex]!),
@@ -97,6 +100,13 @@ function findAffectedCase(
   );
   return unavailable >= 0 ? unavailable : findings.findIndex(({ problems }) => problems.length > 0);
 }
+
+/** Returns a case whose loss or wrong result the scenario neither answers nor expects, or -1. */
+const findOmittedCase = ({ cases }: RunResult, findings: readonly CaseFindings[]): number =>
+  findings.findIndex(
+    ({ outcome, problems }, at) =>
+      outcome.tone === "bad" && problems.length > 0 && !expectsFailure(cases[at]!),
+  );
 
 export const tonesBySeverity: readonly OutcomeTone[] = ["good", "unknown", "degraded", "bad"];
 

@@ -43,6 +43,10 @@ const searches: readonly (readonly [words: string, scenario: string])[] = [
   ["symmetry", "storage-node-failures"],
   ["aggregation", "stream-aggregate"],
   ["strongly consistent", "strong-reads-through-failover"],
+  ["ProvisionedThroughputExceededException", "hot-partition-throttling"],
+  ["consensus", "leader-election"],
+  ["Paxos", "leader-election"],
+  ["raft", "leader-election"],
   ["minority-cut", "network-partition"],
 ];
 

@@ -8,6 +8,7 @@ const subjects = `indexes,gsi,global-secondary-indexes,global-secondary-index,se
 lsi,local-index,local-secondary-index
 hot-partition,hot-key,hot-item,hot-spot|skewed
 leader-election,step-down,failover|leader-failure,leader-crash
+consensus|paxos,multi-paxos,raft,leader-election
 eventual-reads,stale,staleness,stale-read|eventual,replica-lag,gsi-lag
 consistency|consistent,linearizable,stale,strong-read
 zones,availability-zone,az,rack
@@ -18,7 +19,7 @@ rcu,read-capacity,read-capacity-unit,read-unit|provisioned-capacity,read-cost
 ttl,time-to-live,expiry|expir
 bill,billing,plan,cost,price,pricing
 replica-lag,replication-lag|lag
-throttl|rate-limit,partition-limit
+throttl|rate-limit,partition-limit,provisioned-throughput-exceeded,request-limit-exceeded
 idempoten|retried,twice,token
 regions,multi-region,global-table
 stream,cdc,change-data-capture|lambda,consumer

@@ -81,7 +81,7 @@ function readFaultFile(io: Io, from: string): UserFaultSchedule {
         `there is no fault schedule ${from}; run and sweep take --faults ${nearest}`,
       );
     throw new UsageError(
-      `cannot read the fault schedule ${from || '""'}: ${describeSystemError(error)}; expected random, random:3 or a file`,
+      `cannot read the fault schedule ${from || '""'}: ${describeSystemError(error)}; expected random, random:3, none or a file, or with run and sweep also each or pairs`,
     );
   }
   const data = isYaml ? parseYamlSchedule(text, from) : parseJson(text, from);

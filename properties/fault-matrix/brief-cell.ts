@@ -72,7 +72,7 @@ export function abbreviateCell(
   const isThrottled = countFailures(requests, "throttled") > 0 || !!requests?.throttledAttempts;
   const interruption =
     countFailures(requests, "failed") > 0
-      ? "failed requests"
+      ? "some requests failed"
       : requests?.isDelayedByFault && `waits up to ${lengthText(requests.longestWait)}`;
   // A replica's lag does not matter to clients while no write succeeds.
   const isStopped = writers.length > 0 && writers.every(({ share }) => share === 1);

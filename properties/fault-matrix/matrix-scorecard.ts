@@ -132,9 +132,8 @@ export const listYearlyRows = ({ columns, downtime = [] }: FaultMatrix): readonl
     }),
   }));
 
-const formatYearly = (time: number): string =>
-  time < 120e6
-    ? lengthText(Math.round(time))
-    : time < 7_200e6
-      ? `${(time / 60e6).toFixed(1)} min`
-      : `${(time / 3_600e6).toFixed(1)} h`;
+function formatYearly(time: number): string {
+  if (time === 0) return "none seen";
+  if (time < 120e6) return lengthText(Math.round(time));
+  return time < 7_200e6 ? `${(time / 60e6).toFixed(1)} min` : `${(time / 3_600e6).toFixed(1)} h`;
+}

@@ -131,6 +131,7 @@ export async function listColumns(
       "topology.placement": placement === "random",
       "expect.violated": violated,
       "expect.events": events,
+      "cases.note": !isBuiltIn && fileCase?.note,
     };
     // A name, which results refer to, may describe a value that has changed.
     const label =

@@ -115,7 +115,7 @@ export function renderSection(run: OverviewRun, id: string, metrics?: readonly s
   const command = markup`<p class="replay"><code>${result.replay}</code><span class="small soft">repeats this run, with fingerprint <span class="fingerprint">${result.fingerprint}</span>, and writes its report</span></p>`;
   return markup`<section class="scenario" id="${id}">${result.question && markup`<p class="eyebrow">${result.scenario}</p>`}<h2>${result.question || result.scenario}</h2>
 ${source && renderRerunPanel(result, id, source)}<div data-part>
-<div class="opening"><div>${renderAnnouncements(result)}${renderRunAnswer(result)}${renderWarnings(result.cases)}${renderSetup(result)}</div>${trusted(picture.cluster)}</div>
+<div class="opening"><div>${renderAnnouncements(result)}${renderRunAnswer(source ? withoutControls(result) : result)}${renderWarnings(result.cases)}${renderSetup(result)}</div>${trusted(picture.cluster)}</div>
 <div class="picture">${embedFragment(trusted(picture.charts), `${id}-`, report)}</div>
 ${renderScorecard({ ...scorecard, rows })}${!report && command}
 <p class="actions">${playground && markup`<a class="button primary" data-playground href="${playground}">Change this scenario</a>`}${reportLink}${file && markup`<a class="button" download="${file.name}" href="${toDataUrl(file.text)}">Save the ${isFileOriginal && "original "}scenario file</a>`}<span class="small soft">${isLesson(result) && explainVerdict(result)}</span></p>
@@ -135,6 +135,9 @@ function renderSetup(result: RunResult): Markup | undefined {
 /** Keeps a detail that qualifies the figure. The report has the others. */
 const shortenCell = ({ explanation, detail, ...cell }: ScorecardCell): ScorecardCell =>
   explanation || cell.tone === undefined ? { ...cell, detail } : cell;
+
+/** The notes of the controls are already beside them. */
+const withoutControls = ({ controls: _, ...result }: RunResult): RunResult => result;
 
 function renderRunAnswer(result: RunResult): Markup {
   if (!isLesson(result)) return renderAnswer(describeRunAnswer(result));

@@ -247,7 +247,7 @@ test("a case whose values behave alike takes one row, and each case has its answ
   t.regex(text, /^ {2}a +2, 20, 60 +2 ms +3 ms$/m);
   t.regex(
     text,
-    /a: met on the \d+ seeds? that ran with v = 2, 20, 60\s+note +expect: b: .* 2, 20, but not 60/,
+    /a: expectations met on the \d+ seeds? that ran with v = 2, 20, 60\s+note +b: .* 2, 20, but not 60/,
   );
   t.regex(text, /b +2 .*\n +b +20 .*\n +b +60 /);
 });

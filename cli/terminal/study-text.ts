@@ -5,8 +5,10 @@ import {
   getMetricLabel,
   isHigherBetter,
 } from "../../properties/metrics/metric-labels.ts";
+import { capitalize } from "../../properties/outcome/findings.ts";
 import { toneColors } from "../../properties/outcome/outcome.ts";
 import type { FormatReplay, Study, StudyPoint } from "../../properties/results/study-result.ts";
+import type { Verdict } from "../../properties/results/verdict.ts";
 import { createBriefScorecard } from "../../properties/study/brief-scorecard.ts";
 import { withServedLatencies } from "../../properties/study/served-latencies.ts";
 import { abbreviateDetail, sortByWorst, toneOrder } from "../../properties/study/study-outcome.ts";
@@ -14,6 +16,7 @@ import { formatRowName, listAnswerMetrics } from "../../properties/study/study-s
 import {
   describeAnswer,
   describeAssumedDelay,
+  formatCaseName,
   formatDifference,
   formatStatistic,
   formatStudyOutcome,
@@ -21,7 +24,9 @@ import {
   listAuthorNotes,
   omitRepeatedMetrics,
 } from "../../properties/study/study-wording.ts";
-import { countOf } from "../../sim/parts/text/number-text.ts";
+import { groupBy } from "../../sim/parts/collections/group-by.ts";
+import { countOf, countText } from "../../sim/parts/text/number-text.ts";
+import { type ExpectationRow, renderExpectationRows } from "./expectation-rows.ts";
 import type { LabeledLine, ResultLayout } from "./layout.ts";
 import { printable } from "./printable.ts";
 import { renderScorecardText } from "./scorecard-text.ts";
@@ -81,8 +86,11 @@ export function createStudyLayout(data: Study, options: StudyTextOptions) {
   const findings = describeAnswer(study, verbose ? Infinity : maxListedValues, verbose);
   // The values that meet the user's expectations are the answer, unless they differ by case.
   const isAnswer = findings.length === 1 && points.some(({ expectation }) => expectation);
+  const rows = listExpectationRows(points);
+  // Without varied values, these findings only add up the rows.
+  const repeatsRows = rows.length > 0 && Object.keys(study.vary).length === 0;
   const notes = [
-    ...(isAnswer ? [] : findings),
+    ...(isAnswer || repeatsRows ? [] : findings),
     detail && `${detail}.`,
     ...(study.warnings ?? []).map((text) => `warning: ${text}`),
     ...listAuthorNotes(points),
@@ -92,8 +100,9 @@ export function createStudyLayout(data: Study, options: StudyTextOptions) {
   ];
   const title = points.some(({ runs }) => runs > 1) ? "worst seed" : "full report";
   return {
-    answer: isAnswer ? findings[0] : undefined,
+    answer: isAnswer && !repeatsRows ? formatAnswer(findings[0]!, points) : undefined,
     tables: [
+      renderExpectationRows(rows, options.paint, width),
       ...(scorecard.columns.length > scorecard.keyColumns! ? [scorecard] : []),
       ...statistics,
     ],
@@ -103,6 +112,35 @@ export function createStudyLayout(data: Study, options: StudyTextOptions) {
       : "",
   } satisfies ResultLayout;
 }
+
+/** The name of a case keeps its spelling at the start of the sentence. */
+const formatAnswer = (text: string, points: readonly StudyPoint[]): string =>
+  `${points.some((each) => formatCaseName(each, points)) ? text : capitalize(text)}.`;
+
+/** After a failure, each case has one row per expectation, which covers all varied values. */
+function listExpectationRows(points: readonly StudyPoint[]): readonly ExpectationRow[] {
+  const subjects = points.filter(({ baseline }) => !baseline);
+  if (!subjects.some(({ expectation }) => expectation?.broken)) return [];
+  const all = subjects.flatMap((point) =>
+    (point.expectations ?? []).map((each) => ({ group: formatCaseName(point, subjects), ...each })),
+  );
+  const isVaried = subjects.some(({ values }) => Object.keys(values).length > 0);
+  return [...groupBy(all, ({ group }) => group).values()]
+    .flatMap((own) => [...groupBy(own, ({ subject, limit }) => `${subject} ${limit}`).values()])
+    .map((same) => {
+      const { group, subject, limit } = same[0]!;
+      const count = (verdict: Verdict) => same.reduce((sum, each) => sum + each[verdict], 0);
+      const verdict = (["broken", "unknown"] as const).find(count) ?? "holds";
+      const runs = countOf(
+        count("holds") + count("broken") + count("unknown"),
+        isVaried ? "run" : "seed",
+      );
+      const result = `${resultWords[verdict]} ${isVaried ? "in" : "on"} ${countText(count(verdict))} of ${runs}`;
+      return { group: group || undefined, expectation: subject, limit, result, verdict };
+    });
+}
+
+const resultWords = { holds: "met", broken: "failed", unknown: "undecided" };
 
 /** Orders the points for a table that cannot show them all. A row needs the one it is compared with. */
 function rankPoints({ points, worst }: Study, metric: string): StudyPoint[] {

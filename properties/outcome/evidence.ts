@@ -2,8 +2,9 @@
 
 import { countOf, countText, lengthText } from "../../sim/parts/text/number-text.ts";
 import { getCheckName } from "../results/check-aliases.ts";
+import { getCheckLabel } from "../results/lead.ts";
 import type { CaseResult, RunEvidence } from "../results/run-result.ts";
-import type { SeedEvidence } from "../results/study-result.ts";
+import type { Caveat, SeedEvidence } from "../results/study-result.ts";
 import { describeCaseOutcome } from "./case-outcome.ts";
 import { describeNoneSeen, qualifyCheck } from "./standing-text.ts";
 import { listUncheckedByCase } from "./unchecked-expectations.ts";
@@ -21,7 +22,7 @@ export interface SearchEvidence extends Omit<RunEvidence, "skipped"> {
     readonly reason: string;
   }[];
   /** For each result with a caveat, the number of runs that had one, and the most frequent one. */
-  readonly caveats?: SearchEvidence["skipped"];
+  readonly caveats?: readonly (Caveat & { readonly runs: number })[];
 }
 
 type Counts = Omit<RunEvidence, "skipped">;
@@ -48,12 +49,14 @@ export function seedEvidence(cases: readonly CaseResult[]): SeedEvidence {
     .flatMap(({ properties }) => properties)
     .filter(({ verdict }) => verdict !== "unknown");
   const skipped = new Map(all.flatMap((each) => each.skipped).map((each) => [each.name, each]));
-  const caveats = cases.flatMap((each) =>
-    listCaveats(each).map(({ name, reason }) => ({
-      name: cases.length > 1 ? `${name} (${each.name})` : name,
-      reason,
-    })),
-  );
+  const caveats = cases.flatMap((each) => {
+    const suffix = cases.length > 1 ? ` (${each.name})` : "";
+    return listCaveats(each).map((caveat) => ({
+      ...caveat,
+      name: caveat.name + suffix,
+      ...(caveat.label && { label: caveat.label + suffix }),
+    }));
+  });
   const unchecked = listUncheckedByCase(cases);
   return {
     ...all.reduce(addCounts, noCounts),
@@ -64,14 +67,19 @@ export function seedEvidence(cases: readonly CaseResult[]): SeedEvidence {
   };
 }
 
-function listCaveats(result: CaseResult): NonNullable<SeedEvidence["caveats"]> {
-  const caveats = result.properties.flatMap((check) => {
+function listCaveats(result: CaseResult): readonly Caveat[] {
+  const caveats = result.properties.flatMap((check): readonly Caveat[] => {
     // An invariant that passed says nothing to the application.
     const isMinor = check.kind === "invariant" && check.verdict === "holds";
     const reason =
       (!isMinor && qualifyCheck(check, result)) ||
       (check.lateBy && `held ${lengthText(check.lateBy)} later than estimated`);
-    return reason ? { name: check.name, reason } : [];
+    const { name, limit, notGuaranteed } = check;
+    const wording = limit && {
+      label: getCheckLabel(check),
+      ...(notGuaranteed && { isUnguaranteedLimit: true as const }),
+    };
+    return reason ? [{ name, ...wording, reason }] : [];
   });
   // Freshness is measured even if the run has no check for it.
   if (result.facts?.notGuaranteed?.freshness === undefined) return caveats;
@@ -89,14 +97,17 @@ export class EvidenceTotals {
   private readonly checks = new Map<string, number>();
   private readonly reasons = new Map<string, Map<string, number>>();
   private readonly caveats = new Map<string, Map<string, number>>();
+  private readonly limits = new Map<string, Omit<Caveat, "name" | "reason">>();
 
   add(seed: SeedEvidence): void {
     this.counts = addCounts(this.counts, seed);
     this.runs += 1;
     if (seed.faults > 0) this.runsWithFaults += 1;
     for (const name of seed.checks) increment(this.checks, name);
-    for (const { name, reason } of seed.caveats ?? [])
+    for (const { name, reason, ...wording } of seed.caveats ?? []) {
       this.caveats.set(name, increment(this.caveats.get(name) ?? new Map(), reason));
+      this.limits.set(name, { ...this.limits.get(name), ...wording });
+    }
     for (const { name, reason } of seed.skipped) {
       this.reasons.set(name, increment(this.reasons.get(name) ?? new Map(), reason));
     }
@@ -112,7 +123,10 @@ export class EvidenceTotals {
       checks: sortByKey(this.checks).map(([name, count]) => ({ name, runs: count })),
       skipped: summarizeReasons(this.reasons, "most often because "),
       ...(this.caveats.size > 0 && {
-        caveats: summarizeReasons(this.caveats, "most often: "),
+        caveats: summarizeReasons(this.caveats, "most often: ").map((each) => ({
+          ...each,
+          ...this.limits.get(each.name),
+        })),
       }),
     };
   }
@@ -210,7 +224,8 @@ export function describeCaveats(
   return describeSkipped(
     "caveats",
     caveats.map((each) => ({
-      name: each.runs === runs ? each.name : `${each.name} (${countOf(each.runs, "run")})`,
+      name:
+        (each.label ?? each.name) + (each.runs === runs ? "" : ` (${countOf(each.runs, "run")})`),
       reason: omitted.includes(each.reason) ? "--verbose says why" : each.reason,
     })),
   );

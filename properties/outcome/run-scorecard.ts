@@ -135,11 +135,17 @@ function createScorecard(run: RunResult, candidates: readonly Column[]): Scoreca
   return {
     subject: "Case",
     columns: columns.map(({ heading }) => heading),
-    rows: listScoredCases(run).map((each) => createRow(run, each, columns)),
+    rows: omitRepeatedRows(listScoredCases(run).map((each) => createRow(run, each, columns))),
     notes: columns.some(({ heading }) => heading.endsWith(" side"))
       ? locateSides(listFinishedCases(run))
       : [],
   };
+}
+
+/** A control can give two cases the same label and the same results. */
+function omitRepeatedRows(rows: readonly ScorecardRow[]): readonly ScorecardRow[] {
+  const keys = rows.map(({ link: _, ...shown }) => JSON.stringify(shown));
+  return rows.filter((_, index) => keys.indexOf(keys[index]!) === index);
 }
 
 /** Keeps the first column of each fact, if it has something to show for one of the cases. */

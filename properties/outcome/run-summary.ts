@@ -23,10 +23,10 @@ export function summarizeAnswer(run: RunResult): string {
   const outcome = describeOutcome(run);
   // The rows show the details of an outcome, but not a file's own answer.
   const { detail: _, ...brief } = outcome;
-  const sentences = describeLesson(run) ?? [
-    `${formatHeadline(subject ? outcome : brief)}.`,
-    explanation ?? cause,
-  ];
+  const headline = `${formatHeadline(subject ? outcome : brief)}.`;
+  const sentences =
+    describeLesson(run) ??
+    (explanation && !subject ? [explanation, headline] : [headline, explanation ?? cause]);
   return sentences.filter(Boolean).join(" ");
 }
 

@@ -89,6 +89,8 @@ export interface FaultBand {
   readonly pluralLabel?: string;
   /** Faults of one family share a color. */
   readonly family?: string;
+  /** The machine that the target `leader` stood for, if the system has no leader. */
+  readonly leaderStandIn?: string;
 }
 
 export type SettingUsed = EffectiveSetting;

@@ -75,6 +75,12 @@ export interface FindingCount extends SampleFinding {
   readonly worstSeed: number;
 }
 
+/** One expectation of a file, such as "write outage" with the limit "at most 3 s". */
+export interface ExpectationName {
+  readonly subject: string;
+  readonly limit?: string;
+}
+
 /** What a study keeps of one case of one run. It is stored in `results.jsonl`. */
 export interface CaseSample {
   readonly case: string;
@@ -97,6 +103,8 @@ export interface CaseSample {
   readonly verdict: Verdict;
   /** The verdict of a file's `expect` alone. Absent if it has none. */
   readonly expectation?: Verdict;
+  /** The verdict of each expectation. Absent in results up to version 0.7.0. */
+  readonly expectations?: readonly (ExpectationName & { readonly verdict: Verdict })[];
   readonly tone: OutcomeTone;
   /** This field and the next are absent in results up to version 0.5.0. */
   readonly fingerprint?: string;
@@ -185,6 +193,8 @@ export interface StudyPoint
   readonly capLabels?: Readonly<Record<string, number>>;
   /** The number of runs with each verdict of a file's `expect`. */
   readonly expectation?: Readonly<Record<Verdict, number>>;
+  /** The same for each of its expectations. */
+  readonly expectations?: readonly (ExpectationName & Readonly<Record<Verdict, number>>)[];
   readonly cells?: readonly CellSpread[];
   readonly metrics: Readonly<Record<string, MetricDistribution>>;
 }
@@ -233,5 +243,14 @@ export interface SeedEvidence extends RunEvidence {
   /** The checks that reached a verdict. */
   readonly checks: readonly string[];
   /** The results that are not guaranteed or that rest on an assumption. Absent if there are none. */
-  readonly caveats?: readonly { readonly name: string; readonly reason: string }[];
+  readonly caveats?: readonly Caveat[];
+}
+
+export interface Caveat {
+  readonly name: string;
+  /** The name for readers, if the check is a limit. */
+  readonly label?: string;
+  /** The caveat says only that the system does not guarantee this limit. */
+  readonly isUnguaranteedLimit?: true;
+  readonly reason: string;
 }

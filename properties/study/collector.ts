@@ -5,6 +5,7 @@ import { classifyCap } from "../outcome/cap.ts";
 import type { OutcomeTone } from "../results/outcome-result.ts";
 import type {
   CaseSample,
+  ExpectationName,
   FindingCount,
   PointRuns,
   RunSample,
@@ -40,6 +41,7 @@ class PointColumns {
   readonly capLabels = new Map<string, number>();
   readonly cells = new CellCounts();
   expectation: Record<Verdict, number> | undefined;
+  readonly expectations = new Map<string, ExpectationName & Record<Verdict, number>>();
   /** A note can quote a metric of its run. */
   noteDependsOnSeed = false;
   /** The lowest seed describes the point. */
@@ -53,7 +55,14 @@ class PointColumns {
   add({ scenario, values, baseline, seed }: RunSample, sample: CaseSample, position: number): void {
     if (this.rows.has(seed)) return;
     const { verdict, tone, expectation, metrics, findings = [], system, ...rest } = sample;
-    const { fingerprint: _, identicalTo: __, facts, cells = [], ...description } = rest;
+    const {
+      fingerprint: _,
+      identicalTo: __,
+      facts,
+      cells = [],
+      expectations = [],
+      ...description
+    } = rest;
     const row = this.rows.size;
     this.noteDependsOnSeed ||= row > 0 && sample.note !== this.first.name.note;
     if (row === 0 || seed < this.first.seed) {
@@ -69,6 +78,11 @@ class PointColumns {
     if (expectation) {
       this.expectation ??= { holds: 0, broken: 0, unknown: 0 };
       this.expectation[expectation] += 1;
+    }
+    for (const { verdict: result, ...name } of expectations) {
+      const key = JSON.stringify(name);
+      const counts = this.expectations.get(key) ?? { ...name, holds: 0, broken: 0, unknown: 0 };
+      this.expectations.set(key, { ...counts, [result]: counts[result] + 1 });
     }
     for (const [name, measure] of Object.entries(metrics)) {
       const { value, unit, isLowerBound, upper = null, observed } = measure;
@@ -210,6 +224,7 @@ export class StudyCollector {
           first: { name, position, seed },
           noteDependsOnSeed,
           expectation,
+          expectations,
           findings,
           capLabels,
           cells,
@@ -252,6 +267,7 @@ export class StudyCollector {
             ),
           }),
           ...(expectation && { expectation: { ...expectation } }),
+          ...(expectations.size > 0 && { expectations: [...expectations.values()] }),
           findings: [...findings.values()]
             .map(({ narrowName, ...each }) => ({ ...each, name: narrowName ?? each.name }))
             .sort(rankFindings(name.keyMetrics)),

@@ -5,9 +5,9 @@ import { isControlRun } from "../facts/violated-checks.ts";
 import { listScenarioMetrics, selectMetrics } from "../metrics/metric-labels.ts";
 import { examineCase, findEarlyStop } from "../outcome/case-outcome.ts";
 import { createRunScorecard } from "../outcome/run-scorecard.ts";
-import { getCaseLabel } from "../results/lead.ts";
+import { getCaseLabel, getCheckLabel } from "../results/lead.ts";
 import { getMetrics, toStandardMetric } from "../results/metric-aliases.ts";
-import type { CaseResult, RunResult } from "../results/run-result.ts";
+import type { CaseResult, PropertyResult, RunResult } from "../results/run-result.ts";
 import type { CaseSample, SampleCell, SampleMeasure } from "../results/study-result.ts";
 import { listFindings, toSampleMeasure } from "./findings.ts";
 import { sampleCells } from "./study-cells.ts";
@@ -80,7 +80,7 @@ export function sampleCase(result: CaseResult): CaseSample {
     ...(mergedCases && { mergedCases }),
     system,
     verdict,
-    ...(expectation && { expectation, keyMetrics }),
+    ...(expectation && { expectation, expectations: expected.map(sampleExpectation), keyMetrics }),
     ...(deadline !== undefined && { deadline }),
     tone: examined.outcome.tone,
     fingerprint,
@@ -90,4 +90,13 @@ export function sampleCase(result: CaseResult): CaseSample {
     findings,
     metrics,
   };
+}
+
+function sampleExpectation(check: PropertyResult) {
+  const { limit, expected, expectation } = check;
+  const name =
+    limit && expected === "holds"
+      ? { subject: limit.subject, limit: limit.range }
+      : { subject: getCheckLabel(check) + (expected === "broken" ? " is violated" : "") };
+  return { ...name, verdict: expectation! };
 }

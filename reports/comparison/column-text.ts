@@ -189,8 +189,11 @@ export function describeSeedResults(
     );
   const names = [...new Set(systems.flatMap(({ results = {} }) => Object.keys(results)))];
   const labels = Object.assign({}, ...systems.map(({ checkLabels }) => checkLabels));
+  const isExpectation = (name: string) =>
+    systems.every(({ expectations }) => expectations?.some((each) => each.name === name));
   const listChecks = (result: CheckResult) =>
     names.flatMap((name) => {
+      if (!listsPassed && isExpectation(name)) return [];
       const found = list(({ results }) => {
         const count = results?.[name]?.[result];
         return count ? [`(${countOf(count, "seed")})`] : [];

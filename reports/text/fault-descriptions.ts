@@ -7,3 +7,9 @@ export const getFaultFamily = ({ family }: FaultBand): string => family ?? "othe
 /** Describes a fault and its target, for example "zone a was down". */
 export const describeFaultBand = ({ summary, name, about: target }: FaultBand): string =>
   summary ?? `${name} ${target}`.trim();
+
+/** Corrects a description of the faults, such as "the leader crashed", that several systems share. */
+export function describeStandIns(faults: readonly FaultBand[] = []): readonly string[] {
+  const machines = [...new Set(faults.flatMap(({ leaderStandIn = [] }) => leaderStandIn))];
+  return machines.length === 0 ? [] : [`has no leader, so ${machines.join(" or ")} stands for it`];
+}

@@ -38,7 +38,7 @@ Gave up both
   note   cassandra:ONE: available, as no outage lasted to the partition's end
   note   cassandra:QUORUM: no stale reads seen, but not guaranteed
   note   mongodb:majority+local: no stale reads seen, but not linearizable
-  note   "Not served" includes requests that waited until the partition ended.
+  note   "Not served" counts waits until the partition ended, but no others.
   note   The results with ✖ violate no guarantee at these settings.
 
 Outages and setups: --verbose

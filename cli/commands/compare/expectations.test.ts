@@ -26,7 +26,9 @@ for (const flags of [
     const { code, text } = await compareFile(t, tooSlow, flags);
     t.regex(text, /does not meet the expectation "write p50 at most 1us"/);
     t.notRegex(text, /own guarantees/);
+    t.regex(text, /verdict: broken — /);
     t.is(code, 1);
+    t.is(JSON.parse((await compareFile(t, tooSlow, `${flags} --json`)).text).verdict, "broken");
   });
 }
 
@@ -46,4 +48,25 @@ test("--systems selects the file's entry with that level, and its expectations",
   - { system: "postgres:on", expect: { metrics: { writeLatencyP50: { max: 1us } } } }`;
   t.is((await compareFile(t, file, "--seed 1 --systems postgres:local")).code, 0);
   t.is((await compareFile(t, file, "--seed 1 --systems postgres:on")).code, 1);
+});
+
+test("a failed comparison has a row per expectation, and its verdict names the first failure", async (t) => {
+  const file = `systems: [dynamodb, cassandra:ONE]
+faults: [{ at: 1s, crash: leader, for: 100ms }]
+expect: { metrics: { writeLatencyP50: { max: 1us }, requests: { min: 1 } } }`;
+  const { text } = await compareFile(t, file, "--seed 1");
+  t.regex(
+    text,
+    /result dynamodb ✖ write p50 at most 0.001 ms .*? failed requests at least 1 \d+ met cassandra:ONE ✖ /,
+  );
+  t.regex(
+    text,
+    /verdict: broken — dynamodb does not meet the expectation "write p50 at most 1us": measured/,
+  );
+  t.notRegex(text, /note \S+ (meets|does not meet)/);
+  t.regex(
+    text,
+    /the leader crashed\..* note cassandra:ONE: has no leader, so storage-\S+ stands for it/,
+  );
+  t.notRegex(text, /dynamodb[^:]*: has no leader/);
 });

@@ -137,7 +137,7 @@ test("a single run and a study name the label and a history that is not lineariz
   );
   t.regex(
     await print("run", "--seeds=1..2"),
-    /consistency.*not linearizable.*required by the scenario, but not guaranteed/,
+    /✖ write outage at most 1 s failed on .* consistency.*not linearizable/,
   );
   t.regex(await print("compare", "--seed=1"), /verdict: broken/);
 });

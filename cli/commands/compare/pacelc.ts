@@ -1,5 +1,4 @@
 import type { Scorecard } from "../../../properties/outcome/scorecard.ts";
-import { describeUnchecked } from "../../../properties/outcome/unchecked-expectations.ts";
 import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import type { TradeOff, TradeOffs } from "../../../properties/results/comparison-result.ts";
 import { groupRows } from "../../../reports/comparison/cap-groups.ts";
@@ -26,6 +25,7 @@ import { type LabeledLine, renderLayout } from "../../terminal/layout.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import { createPaint, type Field, getOutputWidth, labelFirst } from "../../terminal/terminal.ts";
 import { systemToJson, toValues } from "./comparison-json.ts";
+import { renderVerdictLine } from "./expectation-text.ts";
 import { type CompareRequest, formatCompareReplay } from "./request.ts";
 import { runColumns } from "./run-comparison.ts";
 import { mergeNotes, renderColumnNotes } from "./table.ts";
@@ -40,15 +40,17 @@ export async function comparePacelc(io: Io, request: CompareRequest): Promise<Ex
   const { seed, flags } = request;
   const replay = formatCompareReplay(request, "--seed", String(seed));
   const results = await runColumns(io, request, planTradeOffs);
+  const verdict = decideComparison(listRuns(results));
   io.out.write(
     flags.json
-      ? `${printableJson(tradeOffsToJson(results, replay), 2)}\n`
+      ? `${printableJson({ ...tradeOffsToJson(results, replay), verdict }, 2)}\n`
       : renderText(io, request, results, replay),
   );
-  return exitCode[
-    decideComparison(results.systems.flatMap(({ inCut, otherwise }) => [inCut, otherwise]))
-  ];
+  return exitCode[verdict];
 }
+
+const listRuns = ({ systems }: TradeOffs) =>
+  systems.flatMap(({ inCut, otherwise }) => [inCut, otherwise]);
 
 function tradeOffsToJson({ systems, baseline = {}, ...rest }: TradeOffs, replay: string): object {
   const entries = systems.map((system) => {
@@ -134,7 +136,7 @@ function renderText(
     tables: [...runNames.map((run) => createTable(results, run)), ...details],
     lines,
     hints: flags.verbose ? [] : ["Setups and published PACELC classifications: --verbose"],
-    closing: `${unchecked ? `${printable(describeUnchecked(unchecked).trim())}\n` : ""}replay: ${printable(replay)}\n`,
+    closing: `${renderVerdictLine(listRuns(results), unchecked, paint)}replay: ${printable(replay)}\n`,
   };
   return renderLayout(layout, paint, width);
 }

@@ -3,14 +3,11 @@ import { shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
 import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
 import { getColumnResult } from "../../../properties/outcome/column-result.ts";
 import { capitalize } from "../../../properties/outcome/findings.ts";
-import { describeUnchecked } from "../../../properties/outcome/unchecked-expectations.ts";
-import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import type { ComparedSystem, Comparison } from "../../../properties/results/comparison-result.ts";
 import { wasPartitioned } from "../../../reports/comparison/cap-groups.ts";
 import { checkResultLegend } from "../../../reports/comparison/check-names.ts";
 import {
   describeEvents,
-  describeExpectations,
   describeInapplicableFaults,
   describeSetup,
   listFurtherViolations,
@@ -20,6 +17,7 @@ import {
 import { describeComparedOperation } from "../../../reports/comparison/operation-text.ts";
 import { renderComparison } from "../../../reports/comparison/page.ts";
 import { createScorecard, describeFaults } from "../../../reports/comparison/scorecard.ts";
+import { describeStandIns } from "../../../reports/text/fault-descriptions.ts";
 import { planComparison } from "../../../scenarios/comparison/compare.ts";
 import { decideComparison } from "../../../scenarios/comparison/expectations.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
@@ -30,6 +28,7 @@ import { chooseRunFolder, commitRunFolder, reportFileNames } from "../../run-sto
 import { choosePage, writePage } from "../../run-store/single-page.ts";
 import { displayPath, linkLatest } from "../../run-store/store.ts";
 import { collectInputs, listInputPaths } from "../../run-store/stored-inputs.ts";
+import { renderExpectationRows } from "../../terminal/expectation-rows.ts";
 import type { Io } from "../../terminal/io.ts";
 import { type LabeledLine, type ResultTable, renderLayout } from "../../terminal/layout.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
@@ -38,6 +37,7 @@ import { createPaint, type Field, getOutputWidth, type Paint } from "../../termi
 import { updateStoreIndex } from "../stored/store-index.ts";
 import { createBriefTable } from "./brief-table.ts";
 import { comparisonToJson } from "./comparison-json.ts";
+import { listCheckNotes, listExpectationRows, renderVerdictLine } from "./expectation-text.ts";
 import { type CompareRequest, formatCompareReplay } from "./request.ts";
 import { runColumns } from "./run-comparison.ts";
 import { mergeNotes, renderColumnNotes, renderComparisonTable } from "./table.ts";
@@ -47,7 +47,8 @@ export async function compareOnce(io: Io, request: CompareRequest): Promise<Exit
   const reportPath = chooseComparisonPage(io, request);
   const replay = formatCompareReplay(request, "--seed", String(seed));
   const comparison = await runColumns(io, request, planComparison);
-  const json = comparisonToJson(comparison, replay);
+  const verdict = decideComparison(comparison.systems);
+  const json = { ...comparisonToJson(comparison, replay), verdict };
   if (reportPath !== undefined) {
     const file = scenario.file?.content;
     const shown = shortenComparePaths(io, request, [
@@ -62,7 +63,7 @@ export async function compareOnce(io: Io, request: CompareRequest): Promise<Exit
       ? `${printableJson(json, 2)}\n`
       : renderText(io, request, comparison, reportPath, replay),
   );
-  return exitCode[decideComparison(comparison.systems)];
+  return exitCode[verdict];
 }
 
 /** Returns the path of the page, which is in the comparison's folder unless `--report` names it. */
@@ -118,13 +119,6 @@ export function storeComparison(
   updateStoreIndex(io);
 }
 
-/** Without these, an expectation that was not checked would read as the cause of the verdict. */
-const verdictTexts = {
-  holds: "no check failed unexpectedly.",
-  broken: "a check failed, as shown above.",
-  unknown: "a check was undecided, as shown above.",
-};
-
 function renderText(
   io: Io,
   { flags, seedFrom }: CompareRequest,
@@ -147,32 +141,30 @@ function renderText(
   ];
   const verdict = decideComparison(systems);
   if (systems.filter(wasPartitioned).some(servesAfterHealing))
-    sharedNotes.push('"Not served" includes requests that waited until the partition ended.');
+    sharedNotes.push('"Not served" counts waits until the partition ended, but no others.');
   if (verdict === "holds" && table.rows.some(isMarkedRow))
     sharedNotes.push("The results with ✖ violate no guarantee at these settings.");
-  const unchecked = describeUnchecked(comparison.unchecked);
+  const rows = verdict === "holds" ? [] : listExpectationRows(systems);
   const layout = {
     title: `${scenario}, seed ${seed}${seedFrom === "given" ? "" : ` (${seedFrom})`}`,
     question,
     // The headings of the groups are the answer.
     answer: isGrouped ? undefined : scorecard.headline,
-    tables: verbose
-      ? [
-          { ...table, requiredColumns: table.columns.length },
-          ...omitted,
-          ...listDetails(comparison, paint, width),
-        ]
-      : [table],
+    tables: [
+      renderExpectationRows(rows, paint, width),
+      ...(verbose
+        ? [
+            { ...table, requiredColumns: table.columns.length },
+            ...omitted,
+            ...listDetails(comparison, paint, width),
+          ]
+        : [table]),
+    ],
     lines: [
       ...faults.map((text): LabeledLine => ["fault", text]),
+      ...mergeNotes(systems, (system) => listCheckNotes(system, rows.length > 0 && !verbose)),
       ...mergeNotes(systems, (system) => [
-        ...system.broken.map(
-          (check) => `violates one of its own guarantees: ${getCheckName(check)}`,
-        ),
-        ...(system.undecided ?? []).map((check) => `could not confirm ${check}`),
-        ...describeExpectations(system.expectations),
-      ]),
-      ...mergeNotes(systems, (system) => [
+        ...describeStandIns(system.setup?.faults),
         ...listNotes(system),
         ...(verbose ? [] : [...listFurtherViolations(system), ...listSetupWarnings(system)]),
       ]),
@@ -180,7 +172,7 @@ function renderText(
     ],
     hints: verbose ? [] : [`${isGrouped ? "Outages" : "Metrics"} and setups: --verbose`],
     closing: [
-      `verdict: ${paint.verdict[verdict](verdict)}${unchecked && ` — ${verdictTexts[verdict]}${printable(unchecked)}`}\n`,
+      renderVerdictLine(systems, comparison.unchecked, paint),
       formatReportLine(io, reportPath),
       `replay: ${printable(replay)}\n`,
     ].join(""),

@@ -25,6 +25,7 @@ import { listAuthoredNotes } from "../../../properties/results/authored-notes.ts
 import { getCaseLabel } from "../../../properties/results/lead.ts";
 import { getMetrics, toStandardMetric } from "../../../properties/results/metric-aliases.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
+import { describeStandIns } from "../../../reports/text/fault-descriptions.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
 import type { LabeledLine } from "../../terminal/layout.ts";
 import { describeLateRecovery } from "./check-summary.ts";
@@ -84,6 +85,7 @@ export function listCaseNotes(result: RunResult, omitsTopology = false): readonl
         add(`${subject} lag is ${describeAssumedSettings(settings)}`, noteRanks.assumption);
     }
     for (const text of describeAssumedTimeout(facts)) add(text, noteRanks.assumption);
+    for (const text of describeStandIns(each.faults)) add(text, noteRanks.assumption);
     for (const versions of facts.sdkVersions ?? []) add(versions, noteRanks.assumption);
     const unsent = facts.requests && describeUnsent(facts.requests);
     if (unsent && explainsCase) add(unsent, noteRanks.failures);

@@ -24,6 +24,13 @@ expect:
 expect:
   holds: [acknowledged-writes-survive]
   metrics: { writeLatencyP50: { max: 1ms }, strongReadLatencyP99: { max: 1s } }`,
+  "leaderless.yaml": `systems: [dynamodb, cassandra:QUORUM]
+workload: { rate: 20/s, writes: 100% }
+faults: [{ at: 1s, crash: leader }]
+duration: 4s
+expect: { maxOutage: 1s }`,
+  "answer.yaml": `${brief}
+answer: It served {requestsServed}.`,
   "notes.yaml": `${brief}
 cases: [{ name: one, note: A caveat. }, { name: two, settings: { preVote: off } }]
 controls:
@@ -75,4 +82,41 @@ test("a case's note is always printed, and that of a control once it is changed"
     "one: A caveat.",
     "Shared help.",
   ]);
+});
+
+test("a limit on outages agrees with the scorecard, and a leaderless case says what crashed", async (t) => {
+  const out = collapseSpaces(await run(t, "leaderless.yaml --seed 1 --no-report"));
+  t.regex(out, /cassandra:QUORUM write outage at most 1 s none seen met/);
+  t.regex(out, /note cassandra:QUORUM: has no leader, so storage-a-1 stands for it/);
+});
+
+test("a study opens with its answer, and after a failure with a row per expectation", async (t) => {
+  const study = (flags: string) => run(t, `slo.yaml --no-report --jobs 1 ${flags}`);
+  const failed = await study("--seeds 2");
+  t.regex(
+    failed,
+    /SLO\?\n\n {2}expectation +limit +result\n✖ write outage +at most 1 s +failed on 2 of 2 seeds\n/,
+  );
+  t.regex(failed, /^ {2}requests served +at least 80\s% +met on 2 of 2 seeds$/m);
+  t.notRegex(failed, /found on seed|1000 ms/);
+  t.regex(
+    await study("--seeds 1 --vary leaderLease=2s,4s"),
+    /SLO\?\nNo value meets the expectations.*requests served +at least 80\s% +failed in 1 of 2 runs/s,
+  );
+});
+
+test("an overview opens with a file's own answer", async (t) => {
+  t.regex(
+    await run(t, "answer.yaml notes.yaml --no-report"),
+    /^answer\.yaml.*\nIt served 100\s%\./,
+  );
+});
+
+test("a topic's answer has its result, and two equal cases share a row", async (t) => {
+  t.regex(
+    await run(t, "cp-vs-ap --seed 7 --set partition=5s --no-report"),
+    /consistency\?\nDynamoDB with strong reads /,
+  );
+  const out = await run(t, "quorum-writes --seed 7 --set quorum=1 --no-report");
+  t.is(out.match(/^✖ W=1, failover /gm)?.length, 1);
 });

@@ -84,8 +84,14 @@ async function sweepInto(
 ): Promise<Summary> {
   const { jobs, redis, flags, isOpenEnded = false } = request;
   const printsDetails = !flags.json && !flags.quiet;
-  // The blank line is printed now, because a failure may be reported before the results.
-  if (printsDetails) io.out.write(`${formatter.renderHeader().trimEnd()}\n\n`);
+  const header = printsDetails ? `${formatter.renderHeader().trimEnd()}\n` : "";
+  // Only an answer stands directly below the question. A search can print failures before it.
+  const endsWithQuestion =
+    printsDetails &&
+    request.inputs?.isCampaign === true &&
+    hasBriefOutput(request) &&
+    !header.includes("\n\n");
+  io.out.write(header && !endsWithQuestion ? `${header}\n` : header);
   // Workers cannot print the probes' notes. A matrix has its own faults and placement.
   for (const each of request.plan.matrix ? [] : request.requested)
     probePlacements(each, request.plan.manner.maxEvents);
@@ -131,7 +137,7 @@ async function sweepInto(
       formatter.describeFindings(report),
       { closing: renderResultPaths(io, request, report, timing) },
     ];
-    io.out.write(renderSweepResults(parts, paint, width));
+    io.out.write(renderSweepResults(parts, paint, width, endsWithQuestion));
   }
   if (
     isOpenEnded &&
@@ -169,7 +175,13 @@ async function sweepInto(
   return summary;
 }
 
-/** With `--json`, standard output holds only the document, so failures go to standard error. */
+/** A shorter study is not worth interrupting, so it shows a failure only in its results. */
+const studyFailureDelayMs = 5_000;
+
+/**
+ * With `--json`, standard output holds only the document, and in a study it opens with the answer.
+ * Their failures therefore go to standard error.
+ */
 function createFailureLog(io: Io, request: SweepRequest): Omit<SweepListener, "interruption"> {
   const { plan, flags } = request;
   // The failure of the only run would be followed at once by the same text in the findings.
@@ -177,16 +189,20 @@ function createFailureLog(io: Io, request: SweepRequest): Omit<SweepListener, "i
     flags.quiet === true ||
     plan.matrix !== undefined ||
     (!flags.json && countPlannedRuns(plan) === 1);
-  const screen = flags.json ? io.err : io.out;
+  const isBrief = hasBriefOutput(request) && !flags.json;
+  const screen = flags.json || isBrief ? io.err : io.out;
   const render = createNewFailureRenderer(createPaint(screen, io, flags.color));
+  const printsFrom = io.now().getTime() + studyFailureDelayMs;
+  let first = "";
   return {
     describeRun(line) {
-      if (isSilent || line.verdict === "holds") return "";
-      const isBrief = hasBriefOutput(request) && !flags.json;
-      const shown = isBrief ? { ...line, broken: line.broken.slice(0, 1) } : line;
-      const text = render(shown, formatReproCommand(line, plan));
-      isSilent = isBrief && text !== "";
-      return text;
+      if (isSilent) return "";
+      const describe = (broken = line.broken) =>
+        line.verdict === "holds" ? "" : render({ ...line, broken }, formatReproCommand(line, plan));
+      if (!isBrief) return describe();
+      first ||= describe(line.broken.slice(0, 1));
+      isSilent = first !== "" && io.now().getTime() >= printsFrom;
+      return isSilent ? first : "";
     },
     print: (text) => screen.write(text),
   };

@@ -77,7 +77,7 @@ faults: [{ at: 1s, isolate: index-leader, for: 4s }]
 duration: 6s
 expect: { metrics: { indexLagMax: { max: 5s } } }`;
   const { text } = await sweep(t, file, "indexLagMax");
-  t.regex(text, /expect: met on 3 of 3 seeds.* case (index lag max|longest lag), /);
+  t.regex(text, /Expectations met on 3 of 3 seeds.* case (index lag max|longest lag), /);
 });
 
 test("a study reports an overload that burst capacity hides", async (t) => {

@@ -103,6 +103,7 @@ test("only the first failure of each check is printed during the search", async 
 async function signalOn(
   t: ExecutionContext,
   { code, line, cue, signal }: { code: string; line: string; cue: RegExp; signal: NodeJS.Signals },
+  stream: "stdout" | "stderr" = "stdout",
 ) {
   t.timeout(300_000);
   const directory = createProject(t, code);
@@ -110,9 +111,13 @@ async function signalOn(
   const child = spawn(process.execPath, words, { cwd: directory });
   t.teardown(() => child.kill("SIGKILL"));
   let out = "";
+  let cued = "";
   child.stdout.on("data", (text) => {
     out += text;
-    if (child.killed || !cue.test(out)) return;
+  });
+  child[stream].on("data", (text) => {
+    cued += text;
+    if (child.killed || !cue.test(cued)) return;
     // `timeout` also sends its signal twice.
     child.kill(signal);
     child.kill(signal);
@@ -167,13 +172,17 @@ test("a signal ends the shrinking and keeps the failure", async (t) => {
   t.regex(out, /verdict: broken — a check failed in 1 of/);
 });
 
-test("run --seeds prints a failure at once, and a signal prints its summary", async (t) => {
-  const { status, out } = await signalOn(t, {
-    code: forgetful,
-    line: "run ./store.mjs --seeds 1..100000",
-    cue: /found on seed \d+ .*\n {2}replay: npx quorate run \.\/store\.mjs --seed \d+/,
-    signal: "SIGTERM",
-  });
+test("a long run --seeds prints its first failure early, and a signal prints its summary", async (t) => {
+  const { status, out } = await signalOn(
+    t,
+    {
+      code: forgetful,
+      line: "run ./store.mjs --seeds 1..100000",
+      cue: /found on seed \d+ .*\n {2}replay: npx quorate run \.\/store\.mjs --seed \d+/,
+      signal: "SIGTERM",
+    },
+    "stderr",
+  );
   t.is(status, 1);
   t.regex(
     out,

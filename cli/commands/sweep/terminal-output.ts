@@ -47,11 +47,16 @@ export function createNewFailureRenderer(paint: Paint): (line: SeedLine, replay:
 
 const maxCaveats = 3;
 
-/** Joins the parts of a sweep's results. They follow a blank line, and the verdict follows them. */
+/**
+ * Joins the parts of a sweep's results. The verdict follows them.
+ *
+ * @param followsQuestion false if a blank line has already been printed
+ */
 export function renderSweepResults(
   parts: readonly ResultLayout[],
   paint: Paint,
   width: number,
+  followsQuestion = false,
 ): string {
   const tables = parts
     .flatMap(({ tables = [] }) => tables)
@@ -60,12 +65,13 @@ export function renderSweepResults(
   const closing = parts.map(({ closing = "" }) => closing).join("");
   const answer = parts.find((each) => each.answer)?.answer;
   const text = renderLayout({ answer, tables, lines, closing }, paint, width);
-  return (text + (closing ? "" : "\n")).replace(/^\n/, "");
+  const separator = followsQuestion && answer === undefined ? "\n" : "";
+  return separator + (text + (closing ? "" : "\n")).replace(/^\n/, "");
 }
 
 /** Says what a passing verdict does not cover. */
 export function listCheckNotes(
-  { evidence }: Summary,
+  { evidence, verdict }: Summary,
   seeds: readonly SeedLine[],
 ): readonly LabeledLine[] {
   if (evidence === undefined) return [];
@@ -81,10 +87,14 @@ export function listCheckNotes(
     unchecked.size > 0 && `${countOf(unchecked.size, "check")} never ran`,
     dropped > 0 && `${countOf(dropped, "check")} skipped because the scenario was modified`,
   ].filter(Boolean);
+  // As in a single run, a failure needs no reminder that limits are not guaranteed.
+  const caveats = (evidence.caveats ?? []).filter(
+    (each) => verdict !== "broken" || !each.isUnguaranteedLimit,
+  );
   return [
     ...(gaps.length > 0 ? [`${gaps.join("; ")} (see --verbose).`] : []),
     ...(evidence.faults === 0 ? ["No fault was injected."] : []),
-    ...describeCaveats(evidence, maxCaveats).map(([, text]) => text),
+    ...describeCaveats({ ...evidence, caveats }, maxCaveats).map(([, text]) => text),
   ].map((text) => ["note", text]);
 }
 

@@ -35,6 +35,9 @@ answer:
   outcome: >-
     DynamoDB with {dynamodbReads} reads {cap of DynamoDB}, Dynamo {cap of Dynamo R1W1},
     and Cassandra at {level} {cap of Cassandra ONE}
+  result: >-
+    DynamoDB with {dynamodbReads} reads {cap of DynamoDB}, Dynamo {cap of Dynamo R1W1},
+    and Cassandra at {level} {cap of Cassandra ONE}.
   cause:
     case: DynamoDB
     text: A replica that is cut off must reject requests or risk stale results.

@@ -68,7 +68,13 @@ export function describeFaultBands(
     const labels = isRegionOutage
       ? { label: "Region outage", pluralLabel: "Region outages" }
       : { label, pluralLabel };
-    const wording = { summary, ...labels, family };
+    const [standIn] = targets.find(({ isStandIn }) => isStandIn)?.places ?? [];
+    const wording = {
+      summary,
+      ...labels,
+      family,
+      ...(standIn && { leaderStandIn: name(standIn) }),
+    };
     const sharedTarget = isShared && { about: create(origin.written).about };
     const endTimes = siblings.map((each) => restartTimes.get(each) ?? getFaultEnd(each));
     return toFaultBands([create(spec)], phases.loadEnds).map((band) => ({

@@ -42,6 +42,8 @@ export interface NamedPlaces {
   readonly places: readonly string[];
   /** A singular noun phrase, such as "the leader of GSI by-state" or "every request router". */
   readonly title?: string;
+  /** The name is `leader`, but the system has none. */
+  readonly isStandIn?: true;
 }
 
 interface SampledGroup {
@@ -149,6 +151,8 @@ export class RoleFinder {
     // With a tracker, a machine hosts many replicas, so its title cannot come from its status.
     const titleIfTracked = (title: string) => (this.tracker === undefined ? {} : { title });
     if (role.kind === "leader") {
+      if (key === undefined && leaderNoun === undefined && members.length > 1)
+        return { places: [leader], isStandIn: true };
       if (key === undefined) return { places: [leader], ...titleIfTracked("the leader") };
       return { places: [leader], title: `the ${leaderNoun ?? "first replica"} of ${key}` };
     }

@@ -1,0 +1,86 @@
+/** The expectations and the `verdict:` sentence of a comparison on one seed. */
+
+import { describeUnchecked } from "../../../properties/outcome/unchecked-expectations.ts";
+import { getCheckName } from "../../../properties/results/check-aliases.ts";
+import type {
+  ComparedExpectation,
+  ComparedSystem,
+  Comparison,
+} from "../../../properties/results/comparison-result.ts";
+import type { Verdict } from "../../../properties/results/verdict.ts";
+import { describeExpectations } from "../../../reports/comparison/column-text.ts";
+import { decideComparison } from "../../../scenarios/comparison/expectations.ts";
+import {
+  createExpectationRow,
+  type ExpectationRow,
+  explainMeasuredValue,
+} from "../../terminal/expectation-rows.ts";
+import { printable } from "../../terminal/printable.ts";
+import type { Paint } from "../../terminal/terminal.ts";
+
+const findResult = ({ result }: ComparedSystem, { name }: Pick<ComparedExpectation, "name">) =>
+  result?.properties.find((each) => each.name === name);
+
+/** A failed guarantee gets a row too, so that the table never shows only passes. */
+export function listExpectationRows(systems: readonly ComparedSystem[]): readonly ExpectationRow[] {
+  if (systems.every(({ expectations }) => !expectations)) return [];
+  return systems.flatMap((system) => {
+    const group = systems.length > 1 ? system.name : undefined;
+    const own = (system.expectations ?? []).map((each): ExpectationRow => {
+      const { label, verdict } = each;
+      const check = verdict === "unknown" ? undefined : findResult(system, each);
+      return check
+        ? { ...createExpectationRow(check, system.result!, label, group), verdict }
+        : { group, expectation: label, result: "undecided", verdict };
+    });
+    const guarantees: readonly ExpectationRow[] =
+      system.broken.length === 0
+        ? []
+        : [{ group, expectation: "its own guarantees", result: "failed", verdict: "broken" }];
+    return [...own, ...guarantees];
+  });
+}
+
+const describeViolations = ({ broken }: ComparedSystem): readonly string[] =>
+  broken.map((check) => `violates one of its own guarantees: ${getCheckName(check)}`);
+
+const describeUndecided = ({ undecided = [] }: ComparedSystem): readonly string[] =>
+  undecided.map((check) => `could not confirm ${check}`);
+
+/** @param hasRows true if a table shows the expectations, so that only what it lacks needs a note */
+export function listCheckNotes(system: ComparedSystem, hasRows: boolean): readonly string[] {
+  return [
+    ...describeViolations(system),
+    ...describeUndecided(system),
+    ...(system.expectations ?? []).flatMap((each) => {
+      const check = findResult(system, each);
+      if (!hasRows || each.verdict === "unknown") return describeExpectations([each]);
+      if (check?.limit) return explainMeasuredValue(check, system.result!);
+      return each.verdict === "holds" ? [] : describeExpectations([each]);
+    }),
+  ];
+}
+
+/** Names the first check that decided the verdict. */
+function explainVerdict(systems: readonly ComparedSystem[], verdict: Verdict): string {
+  if (verdict === "holds") return "no check failed unexpectedly.";
+  const [first] = systems.flatMap((system) =>
+    [
+      ...(verdict === "broken" ? describeViolations : describeUndecided)(system),
+      ...describeExpectations(system.expectations?.filter((each) => each.verdict === verdict)),
+    ].map((text) => `${system.name} ${text}`),
+  );
+  return `${first!.replace(/\.$/, "")}.`;
+}
+
+export function renderVerdictLine(
+  systems: readonly ComparedSystem[],
+  unchecked: Comparison["unchecked"],
+  paint: Paint,
+): string {
+  const [verdict, caveat] = [decideComparison(systems), describeUnchecked(unchecked)];
+  // Without a sentence, an expectation that was not checked would read as the cause of the verdict.
+  const sentence =
+    verdict === "holds" && !caveat ? "" : ` — ${explainVerdict(systems, verdict)}${caveat}`;
+  return `verdict: ${paint.verdict[verdict](verdict)}${printable(sentence)}\n`;
+}

@@ -90,7 +90,12 @@ function formatScenarios(
   const named = scenarios.find(
     ({ name }) => words.length === 1 && name === resolveScenarioAlias(words[0]!),
   );
-  const matches = named ? [named] : searchScenarios(scenarios, words);
+  const matches = named
+    ? [named]
+    : searchScenarios(
+        scenarios,
+        words.flatMap((each) => each.trim().split(/\s+/)),
+      );
   if (flags.json) return `${printableJson(matches, 2)}\n`;
   if (words.length === 0) return renderOverview(io, flags, matches);
   if (named) return renderDetails(io, flags, named);

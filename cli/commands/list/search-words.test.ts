@@ -47,6 +47,10 @@ const searches: readonly (readonly [words: string, scenario: string])[] = [
   ["consensus", "leader-election"],
   ["Paxos", "leader-election"],
   ["raft", "leader-election"],
+  ["hinted handoff", "cassandra-long-node-outage"],
+  ["GC pause", "one-leader-at-a-time"],
+  ["AZ outage", "leader-zone-outage"],
+  ["AZ failure", "losing-a-zone"],
   ["minority-cut", "network-partition"],
 ];
 
@@ -61,6 +65,7 @@ test("typical search terms find the expected scenarios", async (t) => {
   for (const [words, scenario] of searches) {
     const found = await names(...words.split(" "));
     t.true(found.includes(scenario), `${words} finds ${found.join(", ")}`);
+    t.deepEqual(await names(words), found, `${words} in quotes`);
     t.true(found.length < all.length / 2, `${words} finds nearly all: ${found.length}`);
   }
 });

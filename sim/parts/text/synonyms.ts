@@ -26,6 +26,11 @@ stream,cdc,change-data-capture|lambda,consumer
 latency|slow
 deploy|rolling,upgrade
 outage|incident
+zone-outage|az-failure,zone-failure,losing-a-zone
+hinted-handoff|hint
+gc-pause|garbage-collection,stop-the-world,paused
+anti-entropy|merkle,repair
+zombie|tombstone,resurrect
 transaction,acid
 relational|rdbms,postgres,postgresql,mysql,patroni,standby
 lost-update|optimistic-locking,conditional

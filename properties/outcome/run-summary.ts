@@ -21,9 +21,9 @@ export function describeLesson(run: RunResult): readonly string[] | undefined {
 export function summarizeAnswer(run: RunResult): string {
   const { subject, explanation, cause } = run;
   const outcome = describeOutcome(run);
-  // The rows show the details of an outcome, but not a file's own answer.
+  // The rows show the details of an outcome, but a file's own answer and another case's loss stay.
   const { detail: _, ...brief } = outcome;
-  const headline = `${formatHeadline(subject ? outcome : brief)}.`;
+  const headline = `${formatHeadline(subject || outcome.detailCaseLabel ? outcome : brief)}.`;
   const sentences =
     describeLesson(run) ??
     (explanation && !subject ? [explanation, headline] : [headline, explanation ?? cause]);

@@ -39,6 +39,8 @@ export interface OverviewRun {
   readonly playground?: string | undefined;
   /** The data from which the simulator reruns the scenario. Without it, there are no controls. */
   readonly source?: object | undefined;
+  /** The section replaces a part of a page that already has the controls. */
+  readonly isRerun?: boolean;
 }
 
 const style = `
@@ -70,7 +72,7 @@ export function renderOverview(
   const title = describeSimulatedSystems(results);
   const contents = results.map(
     (result, index) =>
-      markup`<li><a href="#scenario-${index + 1}">${result.scenario}${result.verdict !== "holds" && markup` ${renderVerdictBadge(result.verdict)}`}</a></li>`,
+      markup`<li><a href="#scenario-${index + 1}">${result.scenario}${result.verdict !== "holds" && markup`<span class="if-unchanged"> ${renderVerdictBadge(result.verdict)}</span>`}</a></li>`,
   );
   const seeds = [...new Set(results.map(({ seed }) => seed))];
   const ifChanged = (text: string) => simulator && markup`<span class="if-changed">${text}</span>`;
@@ -115,7 +117,7 @@ export function renderSection(run: OverviewRun, id: string, metrics?: readonly s
   const command = markup`<p class="replay"><code>${result.replay}</code><span class="small soft">repeats this run, with fingerprint <span class="fingerprint">${result.fingerprint}</span>, and writes its report</span></p>`;
   return markup`<section class="scenario" id="${id}">${result.question && markup`<p class="eyebrow">${result.scenario}</p>`}<h2>${result.question || result.scenario}</h2>
 ${source && renderRerunPanel(result, id, source)}<div data-part>
-<div class="opening"><div>${renderAnnouncements(result)}${renderRunAnswer(source ? withoutControls(result) : result)}${renderWarnings(result.cases)}${renderSetup(result)}</div>${trusted(picture.cluster)}</div>
+<div class="opening"><div>${renderAnnouncements(result)}${renderRunAnswer(source || run.isRerun ? withoutControls(result) : result)}${renderWarnings(result.cases)}${renderSetup(result)}</div>${trusted(picture.cluster)}</div>
 <div class="picture">${embedFragment(trusted(picture.charts), `${id}-`, report)}</div>
 ${renderScorecard({ ...scorecard, rows })}${!report && command}
 <p class="actions">${playground && markup`<a class="button primary" data-playground href="${playground}">Change this scenario</a>`}${reportLink}${file && markup`<a class="button" download="${file.name}" href="${toDataUrl(file.text)}">Save the ${isFileOriginal && "original "}scenario file</a>`}<span class="small soft">${isLesson(result) && explainVerdict(result)}</span></p>

@@ -56,7 +56,8 @@ export async function rerunSection({ id, source, values }: RerunRequest): Promis
   const picture = renderOverviewPicture(recording, listAnswerCases(scenario.answer, result.cases));
   const saved = await createChangedFile(source, parsed, changes);
   const link = playground && addControlValues(playground, changes);
-  return renderSection({ result, picture, playground: link, ...saved }, id, metrics).markup;
+  return renderSection({ result, picture, playground: link, isRerun: true, ...saved }, id, metrics)
+    .markup;
 }
 
 async function parseSource({ file }: RerunSource, text: string, changes: Changes = {}) {

@@ -44,10 +44,11 @@ export function renderScorecardText(scorecard: Scorecard, paint: Paint, width: n
   let names = measureNames(wrapsNames ? phraseWidth : Infinity);
   const all = columns.map((heading, index) => {
     const texts = rows.map(({ cells }) => formatCell(cells[index]));
-    const maxWidth =
-      hasUnwrappedCells && index >= keyColumns
-        ? width - names.width - keyColumns * (cellWidth + 2)
-        : cellWidth;
+    const available = width - names.width - keyColumns * (cellWidth + 2);
+    // A median and its worst value must fit side by side.
+    const isPaired = [heading, columns[index - 1]!].some((each) => pairedColumns.includes(each));
+    const limit = isPaired ? Math.floor(available / 2) - 2 : available;
+    const maxWidth = hasUnwrappedCells && index >= keyColumns ? limit : cellWidth;
     return { index, texts, ...measureColumn(heading, texts, Math.max(cellWidth, maxWidth)) };
   });
   // The symbols take two characters, and the last column needs no padding.

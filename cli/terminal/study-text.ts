@@ -7,6 +7,7 @@ import {
 } from "../../properties/metrics/metric-labels.ts";
 import { capitalize } from "../../properties/outcome/findings.ts";
 import { toneColors } from "../../properties/outcome/outcome.ts";
+import type { Scorecard } from "../../properties/outcome/scorecard.ts";
 import type { FormatReplay, Study, StudyPoint } from "../../properties/results/study-result.ts";
 import type { Verdict } from "../../properties/results/verdict.ts";
 import { createBriefScorecard } from "../../properties/study/brief-scorecard.ts";
@@ -40,6 +41,8 @@ interface StudyTextOptions {
   readonly metrics?: readonly string[] | undefined;
   /** Shows all points, and the statistics of all lead metrics. */
   readonly verbose?: boolean | undefined;
+  /** Rearranges the main table, which has one row for each of these points. */
+  readonly groupRows?: (table: Scorecard, points: readonly StudyPoint[]) => Scorecard;
 }
 
 /**
@@ -76,21 +79,19 @@ export function createStudyLayout(data: Study, options: StudyTextOptions) {
   const limit = Math.max(1, Math.floor(width / 22) - 1);
   const columns = (options.metrics ? metrics : listAnswerMetrics(study)).slice(0, limit);
   const kept = new Set(verbose ? points : rankPoints(study, metrics[0] ?? "").slice(0, maxPoints));
-  const scorecard = createBriefScorecard(
-    study,
-    points.filter((each) => kept.has(each)),
-    columns,
-  );
+  const shown = points.filter((each) => kept.has(each));
+  const table = createBriefScorecard(study, shown, columns);
+  const scorecard = options.groupRows?.(table, shown) ?? table;
   const detail = verbose ? study.outcome.detail : abbreviateDetail(study);
   const assumed = describeAssumedDelay(study);
   const findings = describeAnswer(study, verbose ? Infinity : maxListedValues, verbose);
-  // The values that meet the user's expectations are the answer, unless they differ by case.
-  const isAnswer = findings.length === 1 && points.some(({ expectation }) => expectation);
+  // The values that meet the user's expectations are the answer.
+  const isAnswer = points.some(({ expectation }) => expectation);
   const rows = listExpectationRows(points);
   // Without varied values, these findings only add up the rows.
   const repeatsRows = rows.length > 0 && Object.keys(study.vary).length === 0;
   const notes = [
-    ...(isAnswer || repeatsRows ? [] : findings),
+    ...(isAnswer ? [] : findings),
     detail && `${detail}.`,
     ...(study.warnings ?? []).map((text) => `warning: ${text}`),
     ...listAuthorNotes(points),
@@ -100,7 +101,10 @@ export function createStudyLayout(data: Study, options: StudyTextOptions) {
   ];
   const title = points.some(({ runs }) => runs > 1) ? "worst seed" : "full report";
   return {
-    answer: isAnswer && !repeatsRows ? formatAnswer(findings[0]!, points) : undefined,
+    answer:
+      isAnswer && !repeatsRows
+        ? findings.map((each) => formatAnswer(each, points)).join(" ")
+        : undefined,
     tables: [
       renderExpectationRows(rows, options.paint, width),
       ...(scorecard.columns.length > scorecard.keyColumns! ? [scorecard] : []),

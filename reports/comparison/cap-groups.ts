@@ -5,6 +5,7 @@ import { isAvailableOnAllSides, isConsistent } from "../../properties/outcome/ca
 import { getColumnResult } from "../../properties/outcome/column-result.ts";
 import type { Scorecard, ScorecardRow } from "../../properties/outcome/scorecard.ts";
 import type { ComparedSystem } from "../../properties/results/comparison-result.ts";
+import type { StudyPoint } from "../../properties/results/study-result.ts";
 
 /** Undefined means that the run did not decide the property. */
 const groups: readonly (readonly [
@@ -43,6 +44,29 @@ export function groupByCap(scorecard: Scorecard, systems: readonly ComparedSyste
   const rows = scorecard.rows.map((row, index) => ({ ...row, name: systems[index]!.name }));
   const order = groups.map(([name]) => name);
   return { ...scorecard, rows: groupRows(rows, (index) => findGroup(systems[index]!), order) };
+}
+
+const groupsByLabel = new Map(
+  ["CP", "AP", "neither"].map((label, index) => [label, groups[index]![0]]),
+);
+
+/**
+ * Groups the databases by the label that they had on every seed.
+ *
+ * @param scorecard has one row for each point, and is returned unchanged if no run had a label
+ */
+export function groupSeedsByCap(scorecard: Scorecard, points: readonly StudyPoint[]): Scorecard {
+  if (!points.some(({ capLabels }) => capLabels)) return scorecard;
+  const names = points.map(({ capLabels = {}, runs }) =>
+    groupsByLabel.get(Object.keys(capLabels).find((label) => capLabels[label] === runs) ?? ""),
+  );
+  // A row of the last group keeps the labels in its name.
+  const rows = scorecard.rows.map((row, index) =>
+    names[index] ? { ...row, name: points[index]!.case } : row,
+  );
+  const getGroup = (index: number) =>
+    names[index] ?? "Not the same trade-off on every seed, or none";
+  return { ...scorecard, rows: groupRows(rows, getGroup, [...groupsByLabel.values()]) };
 }
 
 /** Sorts rows into groups. Those in `order` come first, and rows without results come last. */

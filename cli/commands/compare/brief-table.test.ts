@@ -38,7 +38,7 @@ Gave up both
   note   cassandra:ONE: available, as no outage lasted to the partition's end
   note   cassandra:QUORUM: no stale reads seen, but not guaranteed
   note   mongodb:majority+local: no stale reads seen, but not linearizable
-  note   "Not served" counts waits until the partition ended, but no others.
+  note   "Not served" means failed, or still waiting when the partition ended.
   note   The results with ✖ violate no guarantee at these settings.
 
 Outages and setups: --verbose

@@ -105,3 +105,18 @@ test("a killed comparison resumes with the same results", async (t) => {
   t.is(out, (await compare(`${flags} --no-report`)).out);
   t.deepEqual(readJournals(), []);
 });
+
+test("many seeds of a network partition are grouped by what each database gave up", async (t) => {
+  const { compare } = prepareFile(
+    t,
+    `systems: [dynamo:R1W1, dynamodb:strong]
+workload: { rate: 10/s, writes: 50%, keys: 10 }
+faults: [{ at: 1s, partition: [a, [b, c]], for: 20s }]
+duration: 22s`,
+  );
+  const { out } = await compare("--seeds 1..2 --no-report");
+  t.regex(
+    out,
+    /^Gave up availability \(CP\)\n {2}dynamodb:strong {2}.*^Gave up consistency \(AP\)\n {2}dynamo:R1W1 {2}/ms,
+  );
+});

@@ -2,6 +2,7 @@ import { comparedMetrics } from "../../../properties/metrics/metric-labels.ts";
 import { describeUnchecked } from "../../../properties/outcome/unchecked-expectations.ts";
 import type { FormatReplay } from "../../../properties/results/study-result.ts";
 import { formatSeedRange, omitRepeatedMetrics } from "../../../properties/study/study-wording.ts";
+import { groupSeedsByCap } from "../../../reports/comparison/cap-groups.ts";
 import { describeSeedResults, describeSetup } from "../../../reports/comparison/column-text.ts";
 import { formatRunsCsv } from "../../../reports/study/runs-csv.ts";
 import { renderStudyPage } from "../../../reports/study/study-page.ts";
@@ -76,7 +77,14 @@ export async function compareSeeds(
     tables,
     lines: studyNotes,
     closing,
-  } = createStudyLayout(study, { paint, width, formatReplay, verbose, metrics });
+  } = createStudyLayout(study, {
+    paint,
+    width,
+    formatReplay,
+    verbose,
+    metrics,
+    groupRows: groupSeedsByCap,
+  });
   const layout = {
     title: subject,
     question: results.question,

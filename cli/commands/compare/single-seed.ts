@@ -141,7 +141,7 @@ function renderText(
   ];
   const verdict = decideComparison(systems);
   if (systems.filter(wasPartitioned).some(servesAfterHealing))
-    sharedNotes.push('"Not served" counts waits until the partition ended, but no others.');
+    sharedNotes.push('"Not served" means failed, or still waiting when the partition ended.');
   if (verdict === "holds" && table.rows.some(isMarkedRow))
     sharedNotes.push("The results with ✖ violate no guarantee at these settings.");
   const rows = verdict === "holds" ? [] : listExpectationRows(systems);

@@ -23,7 +23,7 @@ import type { SweepFormatter, SweepReport } from "../sweep/sweep-output.ts";
 import { addVariants, type SweepRequest } from "../sweep/sweep-request.ts";
 import { listCheckNotes, renderFailureRate } from "../sweep/terminal-output.ts";
 import { summarizeCampaign } from "./campaign-summary.ts";
-import { renderRunHeader, renderShortHeader } from "./header.ts";
+import { listInputs, renderQuestion, renderRunHeader } from "./header.ts";
 import { canCopyWorkload, type RunRequest, warnAboutUnusedJobs } from "./run-request.ts";
 import { rowVerdict, type TallyRow } from "./tally.ts";
 
@@ -67,15 +67,18 @@ function createCampaignFormatter(io: Io, request: RunRequest): SweepFormatter {
   const paint = createPaint(io.out, io, color);
   const width = getOutputWidth(io.out);
   return {
-    renderHeader: () => (verbose ? renderRunHeader : renderShortHeader)(request, paint, width),
+    renderHeader: () => (verbose ? renderRunHeader : renderQuestion)(request, paint, width),
     describeFindings(report) {
       const { study, summary } = report;
-      if (study !== undefined && !verbose) return { lines: listCheckNotes(summary, report.lines) };
+      const inputs = verbose ? [] : [listInputs(request)];
+      if (study !== undefined && !verbose)
+        return { tables: inputs, lines: listCheckNotes(summary, report.lines) };
       const { rows, evidence } = summarizeCampaign(report);
       return {
         tables: [
           renderCheckTable(rows, paint, width),
           renderFields(describeSearchEvidence(evidence, false), width),
+          ...inputs,
         ],
       };
     },

@@ -23,11 +23,6 @@ export function renderQuestion(request: RunRequest, paint: Paint, width: number)
   return renderLayout({ title, question: scenario.question }, paint, width);
 }
 
-/** A run of many seeds takes long, so its inputs are printed before it starts. */
-export const renderShortHeader = (request: RunRequest, paint: Paint, width: number): string =>
-  renderQuestion(request, paint, width) +
-  renderLayout({ tables: [listInputs(request)] }, paint, width);
-
 /** Lists the user's changes, table and workload, with what was assumed about them. */
 export function listInputs(request: RunRequest): readonly Field[] {
   const { scenario, parameters } = request;

@@ -29,6 +29,13 @@ workload: { rate: 20/s, writes: 100% }
 faults: [{ at: 1s, crash: leader }]
 duration: 4s
 expect: { maxOutage: 1s }`,
+  "loss.yaml": `systems: dynamodb
+workload: { rate: 20/s, writes: 100% }
+duration: 5s
+cases:
+  - name: calm
+  - { name: split, settings: { writeQuorum: 1 }, faults: [{ at: 1s, partition: [leader, followers], for: 3s }] }
+headline: calm`,
   "answer.yaml": `${brief}
 answer: It served {requestsServed}.`,
   "notes.yaml": `${brief}
@@ -119,4 +126,17 @@ test("a topic's answer has its result, and two equal cases share a row", async (
   );
   const out = await run(t, "quorum-writes --seed 7 --set quorum=1 --no-report");
   t.is(out.match(/^✖ W=1, failover /gm)?.length, 1);
+});
+
+test("an overview names the loss of a case that is not its headline", async (t) => {
+  const out = collapseSpaces(await run(t, "loss.yaml answer.yaml --seed 1 --no-report"));
+  t.regex(out, /In the case "split": \d+ writes lost/);
+});
+
+test("a study prints its inputs below its answer", async (t) => {
+  const out = await run(
+    t,
+    "slo.yaml --seeds 1 --vary leaderLease=2s,4s --set preVote=off --no-report",
+  );
+  t.regex(out, /SLO\?\nNo value meets.*\n {2}settings +preVote=off/s);
 });

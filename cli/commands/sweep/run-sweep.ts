@@ -87,10 +87,7 @@ async function sweepInto(
   const header = printsDetails ? `${formatter.renderHeader().trimEnd()}\n` : "";
   // Only an answer stands directly below the question. A search can print failures before it.
   const endsWithQuestion =
-    printsDetails &&
-    request.inputs?.isCampaign === true &&
-    hasBriefOutput(request) &&
-    !header.includes("\n\n");
+    printsDetails && request.inputs?.isCampaign === true && hasBriefOutput(request);
   io.out.write(header && !endsWithQuestion ? `${header}\n` : header);
   // Workers cannot print the probes' notes. A matrix has its own faults and placement.
   for (const each of request.plan.matrix ? [] : request.requested)

@@ -27,8 +27,8 @@ How long do writes stop when a replica fails?
   follower crash    1s, 2s, 4s  none seen            none seen         0
   follower cut off  1s, 2s, 4s  none seen            none seen         0
 
-  note   Requests failed on 20 of 20 seeds (at most 66.5 %). Worst case:
-         leader crash, lease=4s.
+  note   Requests failed on 20 of 20 seeds (at most 66.5 %). Figures for the
+         worst case: leader crash, lease=4s.
 
 worst seed: npx quorate run leader-election --seed 19 --set lease=4s
 results  store/sweeps/leader-election-HASH/runs.csv

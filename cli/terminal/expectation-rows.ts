@@ -5,6 +5,7 @@ import { findLongestOutage } from "../../properties/outcome/availability-cells.t
 import { getMetrics } from "../../properties/results/metric-aliases.ts";
 import type { MeasuredCase, PropertyResult } from "../../properties/results/run-result.ts";
 import type { Verdict } from "../../properties/results/verdict.ts";
+import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import {
   type Cell,
   fitColumns,
@@ -27,11 +28,12 @@ export interface ExpectationRow {
 
 /** Unlike a scorecard, this table omits no column in a narrow terminal. */
 export function renderExpectationRows(
-  rows: readonly ExpectationRow[],
+  all: readonly ExpectationRow[],
   paint: Paint,
   width: number,
 ): string {
-  if (rows.length === 0) return "";
+  if (all.length === 0) return "";
+  const rows = mergeEqualGroups(all);
   const columns = (["expectation", "limit", "measured", "result"] as const).filter((column) =>
     rows.some((row) => row[column]),
   );
@@ -64,6 +66,17 @@ export function renderExpectationRows(
         headings[index]! + symbols[index] + indented(renderColumns([row], widths)).slice(1),
     )
     .join("");
+}
+
+/** Cases with the same results share their rows. */
+function mergeEqualGroups(rows: readonly ExpectationRow[]): readonly ExpectationRow[] {
+  const groups = [...groupBy(rows, ({ group }) => group).values()];
+  const getResults = (own: readonly ExpectationRow[]) =>
+    JSON.stringify(own.map(({ group: _, ...row }) => row));
+  return [...groupBy(groups, getResults).values()].flatMap((equal) => {
+    const group = equal.map(([first]) => first!.group).join("; ") || undefined;
+    return equal[0]!.map((row) => ({ ...row, group }));
+  });
 }
 
 export function createExpectationRow(

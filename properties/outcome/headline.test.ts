@@ -62,7 +62,13 @@ testRule(
   "a scenario's answer gets the worst tone of its cases, and one serious problem that it omits",
   headline,
   [
-    [[{}, lossy], subject(), "good: Sync was slower"],
+    [[{}, lossy], subject(), 'bad: Sync was slower. In the case "B": 2 writes lost'],
+    [[{}, down], subject(), "good: Sync was slower"],
+    [
+      [{}, { ...lossy, checks: [violated("other", predicted)] }],
+      subject(),
+      "good: Sync was slower",
+    ],
     [[down, lossy], subject({ cases: [1] }), "bad: Sync was slower"],
     [[{ ...down, ...lossy }], subject({ covers: ["loss"] }), "bad: Sync was slower"],
     [[losing({ missing: 2, unread: 1 }), lossy], subject(), "bad: Sync was slower; 2 writes lost"],

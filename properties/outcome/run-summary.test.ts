@@ -36,7 +36,7 @@ testRule(
   [
     [[{}], lesson, "The sentence. The cause."],
     [[{ ...lossy, ...stale(0.1) }], { cause: "The cause." }, "2 writes lost. The cause."],
-    [[lossy], { cause: "The cause.", explanation: "Why." }, "2 writes lost. Why."],
+    [[lossy], { cause: "The cause.", explanation: "Why." }, "Why. 2 writes lost."],
     [[lossy], subject(), "Sync was slower; 2 writes lost."],
     [[lossy], { changes }, /\| Rate: doubled. \| Your options apply to every case/],
     [[lossy], { changes, controls: [] }, "2 writes lost. | Rate: doubled."],

@@ -70,7 +70,7 @@ export function renderExpectationRows(
 
 /** Cases with the same results share their rows. */
 function mergeEqualGroups(rows: readonly ExpectationRow[]): readonly ExpectationRow[] {
-  const groups = [...groupBy(rows, ({ group }) => group).values()];
+  const groups = [...groupBy(rows, ({ group = "" }) => group).values()];
   const getResults = (own: readonly ExpectationRow[]) =>
     JSON.stringify(own.map(({ group: _, ...row }) => row));
   return [...groupBy(groups, getResults).values()].flatMap((equal) => {

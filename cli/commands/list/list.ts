@@ -90,12 +90,7 @@ function formatScenarios(
   const named = scenarios.find(
     ({ name }) => words.length === 1 && name === resolveScenarioAlias(words[0]!),
   );
-  const matches = named
-    ? [named]
-    : searchScenarios(
-        scenarios,
-        words.flatMap((each) => each.trim().split(/\s+/)),
-      );
+  const matches = named ? [named] : searchScenarios(scenarios, words);
   if (flags.json) return `${printableJson(matches, 2)}\n`;
   if (words.length === 0) return renderOverview(io, flags, matches);
   if (named) return renderDetails(io, flags, named);
@@ -144,6 +139,9 @@ function searchScenarios(
     );
   });
   if (matches.length > 0) return matches;
+  // A quoted phrase that occurs nowhere is treated as its words.
+  const split = words.flatMap((each) => each.trim().split(/\s+/));
+  if (split.length > words.length) return searchScenarios(scenarios, split);
   throw new UsageError(
     `no scenario matches "${words.join(" ")}": try a word such as index or zone, or use --all to list all ${scenarios.length}`,
   );

@@ -65,7 +65,7 @@ test("typical search terms find the expected scenarios", async (t) => {
   for (const [words, scenario] of searches) {
     const found = await names(...words.split(" "));
     t.true(found.includes(scenario), `${words} finds ${found.join(", ")}`);
-    t.deepEqual(await names(words), found, `${words} in quotes`);
+    t.true((await names(words)).includes(scenario), `${words} in quotes`);
     t.true(found.length < all.length / 2, `${words} finds nearly all: ${found.length}`);
   }
 });

@@ -92,6 +92,7 @@ const figures = {
   outage: () => "an outage",
   failover: () => "phases",
   loss: () => "a loss",
+  cap: () => "a trade-off",
   finding: () => "a finding",
   setting: () => "its value",
   sustainedShare: () => "a share",

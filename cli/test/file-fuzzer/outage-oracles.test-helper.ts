@@ -2,7 +2,7 @@
 
 import type { CaseResult, RunResult } from "../../../properties/results/run-result.ts";
 import type { CaseRun, FileRun } from "./file-run.test-helper.ts";
-import { isServed, isWrite, selectWorkload } from "./recount.test-helper.ts";
+import { isServed, isThrottled, isWrite, selectWorkload } from "./recount.test-helper.ts";
 
 const listOutages = ({ measures, facts }: CaseResult) =>
   JSON.stringify([
@@ -90,6 +90,11 @@ export async function* checkCutOff({
   const end = metric.endsWith("Outage")
     ? moveBeforeRecovery(cases[index]!, from, middle)
     : moveAfterFaults(cases[index]!, from + length, middle);
+  // The shorter run heals its faults early, and the waiting writes are then throttled, not served.
+  const isOutOfCapacity = cases[index]!.attempts.some(
+    (it) => isWrite(it) && isThrottled(it) && it.invoked >= from && it.completed < end,
+  );
+  if (metric.endsWith("Outage") && isOutOfCapacity) return;
   const expect = { metrics: { [metric]: { max: `${Math.floor(0.75e-3 * length)}ms` } } };
   const flag = `--for=${Math.round(end / 1e3)}ms`;
   const { code, out, err } = await rerun("run", { ...file, expect }, "--json", flag);

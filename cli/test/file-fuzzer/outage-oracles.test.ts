@@ -2,6 +2,7 @@ import test from "ava";
 import { createTestCli } from "../../commands.test-helper.ts";
 import { type FileRun, runFile } from "./file-run.test-helper.ts";
 import { checkCutOff, checkEqualHistories } from "./outage-oracles.test-helper.ts";
+import { isThrottled } from "./recount.test-helper.ts";
 
 for (const system of ["dynamodb", "cassandra:ALL", "mongodb", "postgres:on"])
   test(`the outage oracles accept ${system}, and notice a wrong outage`, async (t) => {
@@ -21,3 +22,21 @@ for (const system of ["dynamodb", "cassandra:ALL", "mongodb", "postgres:on"])
     Object.assign(facts, { localOutage: { from: 0, until: 4e6 } });
     t.regex(await complain(checkCutOff), /^longestOutage passes when cut off/);
   });
+
+test("only throttling during an outage exempts it from the cut-off oracle", async (t) => {
+  const file = {
+    systems: ["dynamodb"],
+    table: { wcu: 1, rcu: 1 },
+    settings: { burstSeconds: 20 },
+    workload: { rate: "5/s", writes: "100%", retries: false },
+    duration: "12s",
+  };
+  const run = (await runFile(createTestCli(t), file, 1)) as FileRun;
+  const complain = async (from: number, until: number) => {
+    Object.assign(run.cases[0]!.facts, { localOutage: { from, until } });
+    return (await checkCutOff(run).next()).value ?? "";
+  };
+  const first = run.cases[0]!.attempts.find(isThrottled)!.invoked;
+  t.regex(await complain(0, first), /^longestOutage passes when cut off/);
+  t.is(await complain(first, 12e6), "");
+});

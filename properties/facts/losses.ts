@@ -58,13 +58,14 @@ function listLosses(result: MeasuredWrites): readonly Loss[] {
 }
 
 /**
- * A counter's final value gives the exact loss only if every attempt had a known outcome, and
- * nothing but gets and puts can have changed it.
+ * A counter's final value gives the exact loss only if it was read, every attempt had a known
+ * outcome, and nothing but gets and puts can have changed it.
  */
 const isUpdateCountExact = (metrics: Measures): boolean =>
   metrics.writeAttemptsIndeterminate?.value === 0 &&
   (metrics.requestTypes?.value ?? 0) <= 2 &&
   !metrics.expiredItems?.value &&
+  (metrics.writesReadBack?.value ?? Infinity) >= (metrics.acknowledged?.value ?? 0) &&
   metrics.transactionsPerSecond === undefined;
 
 function explainOverwrites(counts: OverwriteCounts | undefined): string {

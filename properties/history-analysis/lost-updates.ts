@@ -41,11 +41,14 @@ export const listWrongCounters = (history: History): readonly Operation[] =>
   );
 
 /** Counts the increments that a read followed by a put overwrote. */
-export const countLostUpdates = (history: History): number =>
-  Math.max(
-    sumLost(listReadCounters(history).filter(({ hasPuts }) => hasPuts)),
-    countLostTransactionUpdates(history.operations),
-  );
+export function countLostUpdates(history: History): number {
+  let count = 0;
+  for (const item of listCounterItems(history)) {
+    const counter = checkCounter(item, history);
+    if (counter?.hasPuts) count += counter.lost;
+  }
+  return Math.max(count, countLostTransactionUpdates(history.operations));
+}
 
 /**
  * A lower bound: if n committed transactions read the same version of an item and then replaced it
@@ -80,20 +83,24 @@ export const sumLost = (counters: readonly Counter[]): number =>
 
 export function listReadCounters(history: History): readonly Counter[] {
   const counters: Counter[] = [];
-  if (!history.operations.some((each) => each.parts !== undefined || hasCounterKey(each)))
-    return counters;
-  for (const part of splitHistoryByItem(history))
-    for (const item of listWrittenItems(part)) {
-      const counter = hasCounterKey(item.writes[0]!) && checkCounter(item, history);
-      if (counter) counters.push(counter);
-    }
+  for (const item of listCounterItems(history)) {
+    const counter = item.finalValues.length > 0 && checkCounter(item, history);
+    if (counter) counters.push(counter);
+  }
   return counters;
 }
 
+function* listCounterItems(history: History): Generator<WrittenItem> {
+  if (!history.operations.some((each) => each.parts !== undefined || hasCounterKey(each))) return;
+  for (const part of splitHistoryByItem(history))
+    for (const item of listWrittenItems(part)) if (hasCounterKey(item.writes[0]!)) yield item;
+}
+
+/** Without a final value, only the increments that produced the same value show a loss. */
 function checkCounter(item: WrittenItem, { finalState }: History): Counter | undefined {
   const writes = classifyCounterWrites(item.writes.filter(({ outcome }) => outcome !== "fail"));
   const [finalValue] = item.finalValues;
-  if (writes === undefined || finalValue === undefined) return undefined;
+  if (writes === undefined) return undefined;
   const { increments, resets, initial } = writes;
   const hasPuts = increments.some(({ kind }) => kind === "put");
   // Rows that expire leave no delete in the history.
@@ -104,20 +111,21 @@ function checkCounter(item: WrittenItem, { finalState }: History): Counter | und
   )
     return undefined;
   // Only one sibling will be kept, so assume the best case: the highest.
-  const found = Math.max(...finalValue.values.map((value) => Number(value ?? 0)));
+  const found = Math.max(...(finalValue?.values ?? [0]).map((value) => Number(value ?? 0)));
   const acknowledged = increments.filter(({ outcome }) => outcome === "ok");
   let [checked, lost] = [0, 0];
   for (const [period, members] of groupByPeriod(acknowledged, resets)) {
     const duplicates = countDuplicatePuts(members);
     const due =
-      period === resets.length
+      finalValue && period === resets.length
         ? members.filter((each) => getEffectDeadline(each) < getStart(finalValue)).length
         : 0;
     checked += hasPuts ? members.length : due;
-    lost += Math.max(duplicates, (resets.length === 0 ? initial : 0) + due - Math.max(0, found));
+    const missing = (resets.length === 0 ? initial : 0) + due - Math.max(0, found);
+    lost += Math.max(duplicates, finalValue ? missing : 0);
   }
   return {
-    key: finalValue.key,
+    key: (finalValue ?? item.writes[0]!).key,
     firstWrite: item.writes[0]!,
     acknowledged: acknowledged.length,
     unknown: increments.length - acknowledged.length,

@@ -30,7 +30,8 @@ export function computeRequestMetrics(history: History): Measures {
   const repeats = mayIncrement.some((kind) => kinds.has(kind))
     ? countRepeatedIncrements(history)
     : undefined;
-  const overwritten = lost || kinds.has("transaction") ? countLostUpdates(history) : 0;
+  const overwritten =
+    lost || kinds.has("put") || kinds.has("transaction") ? countLostUpdates(history) : 0;
   return {
     requestTypes: { value: kinds.size, unit: "calls" },
     ...measureMeanUnits("rcuPerStrongRead", strong),

@@ -11,7 +11,7 @@ import { recordHistory } from "../../../../properties/recorders/history-recorder
 import { monitorInvariants } from "../../../../properties/recorders/invariant-monitor.ts";
 import { recordLeadership } from "../../../../properties/recorders/leadership-recorder.ts";
 import type { Completed, Invoked } from "../../../../sim/client/facts.ts";
-import { getFaultEnd } from "../../../../sim/faults/schedule.ts";
+import { type FaultSpec, getFaultEnd } from "../../../../sim/faults/schedule.ts";
 import type { Observer, World } from "../../../../sim/kernel/observer.ts";
 import type { Address } from "../../../../sim/kernel/role.ts";
 import type { Scratch } from "../../../../sim/kernel/scratch.ts";
@@ -106,14 +106,19 @@ function locateRoles(
   return { locate: (address: string) => machines.get(address), servers };
 }
 
-function findPermanentFaults({ origins, phases: { loadEnds } }: Assembled) {
-  const starts = [...(origins ?? [])]
+const listPermanentFaults = ({ origins, phases: { loadEnds } }: Assembled) =>
+  [...(origins ?? [])]
     .filter(
       ([spec, { written }]) => getFaultEnd(spec) >= loadEnds && getFaultEnd(written) > loadEnds,
     )
-    .map(([{ from }]) => from)
-    .filter((from) => from < loadEnds);
-  return starts.length > 0 ? { from: Math.max(...starts), healedAt: loadEnds } : undefined;
+    .map(([spec]) => spec)
+    .filter(({ from }) => from < loadEnds);
+
+function findPermanentFaults(assembled: Assembled) {
+  const starts = listPermanentFaults(assembled).map(({ from }) => from);
+  return starts.length > 0
+    ? { from: Math.max(...starts), healedAt: assembled.phases.loadEnds }
+    : undefined;
 }
 
 /** Starts a client history that already has the writes of the preloaded items. */
@@ -121,13 +126,23 @@ export function startHistory(assembled: Assembled, scratch?: Scratch) {
   const { system, deployment } = assembled;
   const permanent = findPermanentFaults(assembled);
   const checks = getSystemChecks(system);
+  const restarts = new Map<string, number>();
+  // A supervisor such as Patroni ends a kill by itself, which leaves nothing to heal.
+  const isOver = (spec: FaultSpec) =>
+    spec.kind === "kill" && spec.from <= (restarts.get(spec.machine) ?? -1);
+  const needsHealing = permanent && watchForcedHealing(permanent);
   const history = recordHistory(
     checks.readCommits?.(),
     scratch,
     getSystemDriver(system),
     checks.sizeOf,
-    permanent && watchForcedHealing(permanent),
+    needsHealing &&
+      ((attempt) => needsHealing(attempt) && !listPermanentFaults(assembled).every(isOver)),
   );
+  const onMachine: Observer["onMachine"] = (machine, change, now) => {
+    if (change === "restart" && now < assembled.phases.loadEnds) restarts.set(machine, now);
+  };
+  if (permanent) Object.assign(history.observer, { onMachine });
   recordPreloadedItems(deployment.stored ?? [], history.observer);
   return history;
 }

@@ -87,7 +87,7 @@ export function createStudyLayout(data: Study, options: StudyTextOptions) {
   const findings = describeAnswer(study, verbose ? Infinity : maxListedValues, verbose);
   // The values that meet the user's expectations are the answer.
   const isAnswer = points.some(({ expectation }) => expectation);
-  const rows = listExpectationRows(points);
+  const rows = listExpectationRows(study);
   // Without varied values, these findings only add up the rows.
   const repeatsRows = rows.length > 0 && Object.keys(study.vary).length === 0;
   const notes = [
@@ -121,16 +121,26 @@ export function createStudyLayout(data: Study, options: StudyTextOptions) {
 const formatAnswer = (text: string, points: readonly StudyPoint[]): string =>
   `${points.some((each) => formatCaseName(each, points)) ? text : capitalize(text)}.`;
 
-/** After a failure, each case has one row per expectation, which covers all varied values. */
-function listExpectationRows(points: readonly StudyPoint[]): readonly ExpectationRow[] {
+/**
+ * After a failure, each case has one row per expectation, which covers all varied values. The runs
+ * that only another check failed get a row too, so that the table never shows only passes.
+ */
+function listExpectationRows({ points, columns }: Study): readonly ExpectationRow[] {
   const subjects = points.filter(({ baseline }) => !baseline);
-  if (!subjects.some(({ expectation }) => expectation?.broken)) return [];
-  const all = subjects.flatMap((point) =>
-    (point.expectations ?? []).map((each) => ({ group: formatCaseName(point, subjects), ...each })),
-  );
+  const all = subjects.flatMap((point) => {
+    const { expectation, expectations = [], runs } = point;
+    const failed = columns[points.indexOf(point)]!.verdicts.filter((it) => it === "broken").length;
+    const broken = Math.max(0, failed - (expectation?.broken ?? 0));
+    const subject = expectation ? "other checks" : "checks";
+    const others = { subject, isOther: true, holds: runs - broken, broken, unknown: 0 };
+    const group = formatCaseName(point, subjects);
+    return [...expectations, others].map((each) => ({ limit: undefined, group, ...each }));
+  });
+  if (!all.some(({ broken }) => broken)) return [];
   const isVaried = subjects.some(({ values }) => Object.keys(values).length > 0);
   return [...groupBy(all, ({ group }) => group).values()]
     .flatMap((own) => [...groupBy(own, ({ subject, limit }) => `${subject} ${limit}`).values()])
+    .filter((same) => same.some((each) => !("isOther" in each) || each.broken > 0))
     .map((same) => {
       const { group, subject, limit } = same[0]!;
       const count = (verdict: Verdict) => same.reduce((sum, each) => sum + each[verdict], 0);

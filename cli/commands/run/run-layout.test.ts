@@ -36,6 +36,8 @@ cases:
   - name: calm
   - { name: split, settings: { writeQuorum: 1 }, faults: [{ at: 1s, partition: [leader, followers], for: 3s }] }
 headline: calm`,
+  "guarantee.yaml": `${brief}
+expect: { metrics: { requests: { min: 1 } } }`,
   "answer.yaml": `${brief}
 answer: It served {requestsServed}.`,
   "notes.yaml": `${brief}
@@ -139,4 +141,13 @@ test("a study prints its inputs below its answer", async (t) => {
     "slo.yaml --seeds 1 --vary leaderLease=2s,4s --set preVote=off --no-report",
   );
   t.regex(out, /SLO\?\nNo value meets.*\n {2}settings +preVote=off/s);
+});
+
+test("a study that meets its expectations but fails a guarantee opens with that failure", async (t) => {
+  const out = await run(t, "guarantee.yaml --seeds 1 --bug ack-before-quorum --no-report");
+  t.regex(
+    out,
+    /^ {2}requests +at least 1 +met on 1 of 1 seed\n✖ other checks +– +failed on 1 of 1 seed$/m,
+  );
+  t.notRegex(out, /Expectations met/);
 });

@@ -113,6 +113,8 @@ export type {
   CaseSample,
   CellSpread,
   CellText,
+  CheckCaveat,
+  ExpectationName,
   FindingCount,
   SampleCell,
   SampleFinding,

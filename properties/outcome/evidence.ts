@@ -4,7 +4,7 @@ import { countOf, countText, lengthText } from "../../sim/parts/text/number-text
 import { getCheckName } from "../results/check-aliases.ts";
 import { getCheckLabel } from "../results/lead.ts";
 import type { CaseResult, RunEvidence } from "../results/run-result.ts";
-import type { Caveat, SeedEvidence } from "../results/study-result.ts";
+import type { CheckCaveat, SeedEvidence } from "../results/study-result.ts";
 import { describeCaseOutcome } from "./case-outcome.ts";
 import { describeNoneSeen, qualifyCheck } from "./standing-text.ts";
 import { listUncheckedByCase } from "./unchecked-expectations.ts";
@@ -22,7 +22,7 @@ export interface SearchEvidence extends Omit<RunEvidence, "skipped"> {
     readonly reason: string;
   }[];
   /** For each result with a caveat, the number of runs that had one, and the most frequent one. */
-  readonly caveats?: readonly (Caveat & { readonly runs: number })[];
+  readonly caveats?: readonly (CheckCaveat & { readonly runs: number })[];
 }
 
 type Counts = Omit<RunEvidence, "skipped">;
@@ -67,8 +67,8 @@ export function seedEvidence(cases: readonly CaseResult[]): SeedEvidence {
   };
 }
 
-function listCaveats(result: CaseResult): readonly Caveat[] {
-  const caveats = result.properties.flatMap((check): readonly Caveat[] => {
+function listCaveats(result: CaseResult): readonly CheckCaveat[] {
+  const caveats = result.properties.flatMap((check): readonly CheckCaveat[] => {
     // An invariant that passed says nothing to the application.
     const isMinor = check.kind === "invariant" && check.verdict === "holds";
     const reason =
@@ -97,7 +97,7 @@ export class EvidenceTotals {
   private readonly checks = new Map<string, number>();
   private readonly reasons = new Map<string, Map<string, number>>();
   private readonly caveats = new Map<string, Map<string, number>>();
-  private readonly limits = new Map<string, Omit<Caveat, "name" | "reason">>();
+  private readonly limits = new Map<string, Omit<CheckCaveat, "name" | "reason">>();
 
   add(seed: SeedEvidence): void {
     this.counts = addCounts(this.counts, seed);

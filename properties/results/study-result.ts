@@ -243,10 +243,11 @@ export interface SeedEvidence extends RunEvidence {
   /** The checks that reached a verdict. */
   readonly checks: readonly string[];
   /** The results that are not guaranteed or that rest on an assumption. Absent if there are none. */
-  readonly caveats?: readonly Caveat[];
+  readonly caveats?: readonly CheckCaveat[];
 }
 
-export interface Caveat {
+/** What limits the meaning of a check's result, such as a missing guarantee or an assumed delay. */
+export interface CheckCaveat {
   readonly name: string;
   /** The name for readers, if the check is a limit. */
   readonly label?: string;

@@ -119,9 +119,12 @@ test("a study shows the label of its runs", async (t) => {
     join(directory, "a.yaml"),
     `systems: [dynamodb-partition, cassandra:ONE]\n${partition}`,
   );
-  for (const command of ["run", "compare"]) {
+  for (const [command, labels] of [
+    ["run", /partition \(CP\).*ONE \(AP\)/s],
+    ["compare", /\(CP\)\n +dynamodb-partition .*\(AP\)\n +cassandra:ONE /s],
+  ] as const) {
     const { out } = await type(command, "a.yaml", "--seeds", "1..2", "--no-report", "--jobs", "1");
-    t.regex(out, /partition \(CP\).*ONE \(AP\)/s);
+    t.regex(out, labels);
   }
 });
 
@@ -137,7 +140,7 @@ test("a single run and a study name the label and a history that is not lineariz
   );
   t.regex(
     await print("run", "--seeds=1..2"),
-    /✖ write outage at most 1 s failed on .* consistency.*not linearizable/,
+    /✖ write outage outside the minority side at most 1 s failed on .* consistency.*not linearizable/,
   );
   t.regex(await print("compare", "--seed=1"), /verdict: broken/);
 });

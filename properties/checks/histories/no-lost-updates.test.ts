@@ -74,3 +74,18 @@ test("increments can be lost before and after a delete, but not by it", (t) => {
     );
   t.deepEqual([count(2, 2), count(1, 2), count(1, 1)], [0, 1, 2]);
 });
+
+test("two puts of the same number lose an increment even if that counter has no final read", (t) => {
+  const read = ["client-1 put counter-0=1 0..5 ok", "audit get counter-0 -> 1 90..91 ok"];
+  const check = (second: number) =>
+    evaluate(
+      ...read,
+      "client-1 put counter-1=1 6..9 ok",
+      `client-2 put counter-1=${second} 10..12 ok`,
+    );
+  t.like(check(2), { verdict: "holds", checked: 1 });
+  t.like(check(1), {
+    verdict: "broken",
+    reason: "clients overwrote 1 update that they had not read",
+  });
+});

@@ -2,6 +2,7 @@ import { counted } from "../../../sim/parts/text/counted.ts";
 import { createUnknownFinding, defineHistoryCheck } from "../../contracts/property.ts";
 import {
   countLostTransactionUpdates,
+  countLostUpdates,
   listReadCounters,
   sumLost,
 } from "../../history-analysis/lost-updates.ts";
@@ -24,9 +25,10 @@ export const noLostUpdates = defineHistoryCheck({
   check(history) {
     const counters = listReadCounters(history);
     const checked = counters.reduce((sum, each) => sum + each.checked, 0);
-    const [lost, count] = [sumLost(counters), countLostTransactionUpdates(history.operations)];
+    const [lost, count] = [sumLost(counters), countLostUpdates(history)];
     if (count > lost) {
-      const reason = `transactions overwrote ${counted(count, "update")} that they had not read`;
+      const isInTransactions = count === countLostTransactionUpdates(history.operations);
+      const reason = `${isInTransactions ? "transactions" : "clients"} overwrote ${counted(count, "update")} that they had not read`;
       return { verdict: "broken", checked: checked + count, reason, count };
     }
     if (checked === 0)

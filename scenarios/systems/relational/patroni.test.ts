@@ -174,6 +174,21 @@ test("a primary that loses etcd is replaced about 10 s after it demotes itself",
   }
 });
 
+test("a primary that still reaches one etcd member demotes itself up to 6.7 s later", async (t) => {
+  const listOutages = async (others: readonly string[]) => {
+    const faults = [{ at: "2s", partition: ["primary", others], for: "45s" }];
+    const outages: number[] = [];
+    for (let seed = 1; seed <= 12; seed++)
+      outages.push((await run({ settings: asynchronous, faults, duration: "50s" }, seed)).outage);
+    return outages;
+  };
+  // The lock expires at the same time, so a later demotion shortens the gap from about 10 s.
+  const [isolated, inMinority] = [await listOutages(etcd), await listOutages(etcd.slice(1))];
+  t.true(Math.min(...isolated) > 9, `${isolated}`);
+  const timeouts = inMinority.map((outage) => Math.round((10 - outage) / (10 / 3)));
+  t.deepEqual([...new Set(timeouts.map(Math.abs))].sort(), [0, 1, 2], `${inMinority}`);
+});
+
 test("a round trip to etcd above a third of retry_timeout demotes the primary", async (t) => {
   const countFailovers = async (delay: string, settings = {}) => {
     const faults = [{ at: "20s", "slow-link": delay, between: ["primary", etcd], for: "80s" }];

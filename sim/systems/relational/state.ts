@@ -80,6 +80,8 @@ export interface PrimaryState {
   readonly begins: number;
   /** When this server stops relying on its leader lock, on its own clock. */
   lockedUntil: LocalTime;
+  /** The part of `lockedUntil` that Patroni's loop spends on unreachable lock members. */
+  readDelay?: number;
   /** The send time of the latest renewal. */
   renewedAt: LocalTime;
   /** The send time of the latest renewal, until a majority has granted it. */

@@ -78,6 +78,7 @@ export function recordLockGrant(state: ServerState, from: Address, sentAt: Local
     leaderLockRenewalInterval + retryTimeout,
   );
   primaryState!.lockedUntil = after(confirmedAt, lifetime as Duration);
+  delete primaryState!.readDelay;
 }
 
 export function persistRenewal(

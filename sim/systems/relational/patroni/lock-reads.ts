@@ -4,6 +4,7 @@
  * A server that is itself a member of the lock service needs no read.
  */
 
+import { predates } from "../../../kernel/model-version.ts";
 import type { Address } from "../../../kernel/role.ts";
 import { after, type Duration, type LocalTime, seconds } from "../../../kernel/time.ts";
 import { majority } from "../../../parts/replication/quorum.ts";
@@ -15,6 +16,7 @@ import {
   type ServerSetup,
   type ServerState,
 } from "../state.ts";
+import { clockMargin } from "./leader-lock.ts";
 import { rememberMembers, reportMembers } from "./member-keys.ts";
 
 export function readLock(state: ServerState, at: LocalTime, effects: ServerEffects): void {
@@ -65,6 +67,25 @@ export function getAttemptTimeout(setup: ServerSetup): number {
   const { length } = listLockMembers(setup);
   const attempts = length * (4 - Math.min(length, 3));
   return Math.max(retryTimeout / attempts, Math.min(retryTimeout, seconds(1)));
+}
+
+/**
+ * A single etcd member can answer Patroni's read, and Patroni tries the members in random order. A
+ * primary that reaches only a minority therefore waits for some of the others first, and then
+ * spends a whole `retry_timeout` on its renewal.
+ */
+export function delayDemotion(state: ServerState, effects: ServerEffects): void {
+  const { setup, primaryState, lockRead } = state;
+  const reachable = lockRead!.responses.size;
+  if (reachable === 0 || !primaryState!.isOpen || primaryState!.readDelay !== undefined) return;
+  if (predates(setup.modelVersion, "0.9.0")) return;
+  let [untried, timeouts] = [listLockMembers(setup).length, 0];
+  while (effects.pick(untried--) >= reachable) timeouts += 1;
+  const { leaderLockTtl, leaderLockRenewalInterval, retryTimeout } = setup.config;
+  const slack = leaderLockTtl * (1 - clockMargin) - leaderLockRenewalInterval - retryTimeout;
+  const delay = Math.floor(Math.max(0, Math.min(timeouts * getAttemptTimeout(setup), slack)));
+  primaryState!.readDelay = delay;
+  primaryState!.lockedUntil = after(primaryState!.lockedUntil, delay as Duration);
 }
 
 /** Returns when the lock expires, if this response completes a majority that arrived in time. */

@@ -61,11 +61,11 @@ export function beginShutdownWait(state: ServerState): void {
   const { config, modelVersion } = state.setup;
   const { engine, standbyReads, retryTimeout, connectionTimeout } = config;
   if (engine !== "postgresql" || !standbyReads || predates(modelVersion, "0.8.0")) return;
-  const { standbys, lockedUntil } = state.primaryState!;
+  const { standbys, lockedUntil, readDelay = 0 } = state.primaryState!;
   const connected = [...standbys].filter(([, { connection }]) => connection === "open");
   state.shutdownWait = {
     timeline: state.timeline,
-    until: lockedUntil - retryTimeout + (connectionTimeout || Number.POSITIVE_INFINITY),
+    until: lockedUntil - readDelay - retryTimeout + (connectionTimeout || Number.POSITIVE_INFINITY),
     standbys: new Set(connected.map(([address]) => address)),
   };
 }

@@ -18,7 +18,7 @@ import {
 } from "../state.ts";
 import { isLastHolder, startTrialIfLockFree } from "./election.ts";
 import { renewLock, retryInterval, scheduleLoop, scheduleRetry, watchLock } from "./leader-lock.ts";
-import { readLock, recordLockState } from "./lock-reads.ts";
+import { delayDemotion, readLock, recordLockState } from "./lock-reads.ts";
 import { touchMember } from "./member-keys.ts";
 import { stepAside } from "./shutdown.ts";
 import { readPatroniKeys, recordPatroniKeys } from "./synchronous-standbys.ts";
@@ -58,6 +58,7 @@ export function onLockState(
 export function retryRenewal(state: ServerState, at: LocalTime, effects: ServerEffects): void {
   if (state.primaryState === undefined) return;
   if (state.lockRead !== undefined) {
+    delayDemotion(state, effects);
     scheduleRetry(state, effects);
     readLock(state, at, effects);
   } else if (state.primaryState.unconfirmedSince !== undefined) renewLock(state, at, effects);

@@ -5,6 +5,7 @@ import {
   getMetricLabel,
   isHigherBetter,
 } from "../../properties/metrics/metric-labels.ts";
+import { listAssumptionNotes } from "../../properties/outcome/assumed-values.ts";
 import { capitalize } from "../../properties/outcome/findings.ts";
 import { toneColors } from "../../properties/outcome/outcome.ts";
 import type { Scorecard } from "../../properties/outcome/scorecard.ts";
@@ -97,6 +98,7 @@ export function createStudyLayout(data: Study, options: StudyTextOptions) {
     ...(study.warnings ?? []).map((text) => `warning: ${text}`),
     ...listAuthorNotes(points),
     assumed && `The delay is ${assumed}.`,
+    ...listAssumptionNotes(points.map((it) => ({ ...it, label: it.label ?? it.case }))),
     kept.size < points.length &&
       `Not shown: ${countOf(points.length - kept.size, "case")}. --verbose shows all.`,
   ];

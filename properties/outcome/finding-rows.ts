@@ -8,10 +8,10 @@ import { getCaseFacts } from "../facts/stored-facts.ts";
 import type { CaseFacts } from "../results/case-facts.ts";
 import type { CaseResult } from "../results/run-result.ts";
 import type { LagFacts, RepairFacts } from "../results/table-facts.ts";
+import { describeAssumedValues } from "./assumed-values.ts";
 import { classifyCap, formatTradeOff } from "./cap.ts";
 import {
   describeAssumedDelay,
-  describeAssumedSettings,
   describeBackfill,
   describeLagSpread,
   isAssumed,
@@ -87,17 +87,6 @@ export const describeAssumedTimeout = ({ assumedTimeout }: CaseFacts): readonly 
     : [
         `attempts timed out after an assumed ${lengthText(assumedTimeout)}; set client.sdk or client.timeout`,
       ];
-
-export function describeAssumedValues({ assumedValues = {} }: CaseFacts): readonly string[] {
-  const { failover, backPressure, regionRoundTrips } = assumedValues;
-  const roundTrips = regionRoundTrips?.map((each) => `${countText(each / 1_000)}\u00a0ms`);
-  return [
-    failover && `the failover time is ${describeAssumedSettings(failover)}`,
-    backPressure && `the start of back pressure is ${describeAssumedSettings(backPressure)}`,
-    roundTrips &&
-      `the round trip between Regions is an assumed ${roundTrips.join(" or ")} (topology.roundTrip in a scenario file)`,
-  ].filter((text) => text !== undefined);
-}
 
 function listThrottlingRows(facts: CaseFacts): readonly RowGroup[] {
   const { throttling = [], bursts = [], splits = [] } = facts;

@@ -172,6 +172,7 @@ export interface MetricDistribution {
 /** The runs of one case with one combination of values. */
 export interface StudyPoint
   extends Variant,
+    Pick<CaseFacts, "assumedValues">,
     Pick<
       CaseSample,
       | "case"

@@ -1,6 +1,7 @@
 /** Collects the runs of a study in columns. The result does not depend on the order of arrival. */
 
 import { findMetricRecord } from "../metrics/metric-labels.ts";
+import { mergeAssumedValues } from "../outcome/assumed-values.ts";
 import { classifyCap } from "../outcome/cap.ts";
 import type { OutcomeTone } from "../results/outcome-result.ts";
 import type {
@@ -45,6 +46,7 @@ class PointColumns {
   /** A note can quote a metric of its run. */
   noteDependsOnSeed = false;
   setupDependsOnSeed = false;
+  assumed: Pick<StudyPoint, "assumedValues"> = {};
   /** The lowest seed describes the point. */
   first!: { seed: number; position: number; system: string | undefined; name: PointName };
   readonly key: string;
@@ -73,6 +75,7 @@ class PointColumns {
       this.first = { seed, position, system, name };
     }
     this.rows.set(seed, row);
+    this.assumed = mergeAssumedValues([this.assumed, facts]);
     this.verdicts.push(verdict);
     this.tones.push(tone);
     for (const cell of cells) this.cells.add(cell, sample);
@@ -263,6 +266,7 @@ export class StudyCollector {
         return {
           ...name,
           ...links,
+          ...all[index]!.assumed,
           ...(noteDependsOnSeed && name.note && { note: `${name.note} (seed ${seed})` }),
           ...(setupDependsOnSeed && { setupSeed: seed }),
           runs: runs.seeds.length,

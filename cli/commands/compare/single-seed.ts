@@ -1,6 +1,7 @@
 import { dirname, join } from "node:path";
 import { shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
 import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
+import { listAssumptionNotes } from "../../../properties/outcome/assumed-values.ts";
 import { getColumnResult } from "../../../properties/outcome/column-result.ts";
 import { capitalize } from "../../../properties/outcome/findings.ts";
 import { formatComparisonSetup } from "../../../properties/outcome/setup-line.ts";
@@ -143,6 +144,7 @@ function renderText(
     ...[...notes, describeInapplicableFaults(systems) ?? []]
       .flat()
       .map((it) => `${capitalize(it)}.`),
+    ...listAssumptionNotes(systems.map(({ name, sample }) => ({ ...sample?.facts, label: name }))),
   ];
   const verdict = decideComparison(systems);
   if (systems.filter(wasPartitioned).some(servesAfterHealing))

@@ -89,3 +89,16 @@ test("only the default GSI lag is called pessimistic", async (t) => {
   t.regex(text, /assumed \(settings lagProfile/);
   t.notRegex(text, /pessimistic/);
 });
+
+for (const line of [
+  "compare mine.yaml --seed 1",
+  "compare mine.yaml --seeds 1..2",
+  "run mine.yaml --seeds 1..2",
+])
+  test(`${line} says for which database the failover time is assumed`, async (t) => {
+    const { type, directory } = createTestCli(t).with({ scenarios });
+    writeFileSync(join(directory, "mine.yaml"), crash("dynamodb, mongodb"));
+    const { out } = await type(...`${line} --no-report`.split(" "));
+    t.regex(out, /note +dynamodb: the failover time is assumed/i);
+    t.is(out.split("the failover time").length, 2);
+  });

@@ -1,6 +1,7 @@
 /** The notes below the scorecard of a run, which give causes and what its columns do not show. */
 
 import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
+import { describeAssumedValues } from "../../../properties/outcome/assumed-values.ts";
 import { examineCase } from "../../../properties/outcome/case-outcome.ts";
 import { listWarnings } from "../../../properties/outcome/case-warnings.ts";
 import {
@@ -11,10 +12,7 @@ import {
   describeUnsent,
   formatOutageLength,
 } from "../../../properties/outcome/fact-text.ts";
-import {
-  describeAssumedTimeout,
-  describeAssumedValues,
-} from "../../../properties/outcome/finding-rows.ts";
+import { describeAssumedTimeout } from "../../../properties/outcome/finding-rows.ts";
 import { formatProblem } from "../../../properties/outcome/findings.ts";
 import {
   describeAssumedDelay,

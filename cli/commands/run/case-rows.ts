@@ -9,6 +9,7 @@ import {
   getMetricLabel,
   listScenarioMetrics,
 } from "../../../properties/metrics/metric-labels.ts";
+import { describeAssumedValues } from "../../../properties/outcome/assumed-values.ts";
 import { standardColumns } from "../../../properties/outcome/case-cells.ts";
 import { examineCase } from "../../../properties/outcome/case-outcome.ts";
 import { notLinearizable } from "../../../properties/outcome/consistency.ts";
@@ -22,7 +23,6 @@ import {
 } from "../../../properties/outcome/fact-text.ts";
 import {
   describeAssumedTimeout,
-  describeAssumedValues,
   listFindingRows,
 } from "../../../properties/outcome/finding-rows.ts";
 import { capitalize, lowerFirst } from "../../../properties/outcome/findings.ts";

@@ -10,6 +10,7 @@ import type {
   MatrixCell,
   MatrixPlan,
 } from "../../../properties/fault-matrix/matrix-types.ts";
+import { listAssumptionNotes } from "../../../properties/outcome/assumed-values.ts";
 import type { Scorecard } from "../../../properties/outcome/scorecard.ts";
 import type { Study } from "../../../properties/results/study-result.ts";
 import { groupBy } from "../../../sim/parts/collections/group-by.ts";
@@ -37,6 +38,9 @@ export function createMatrixLayout(
 ): ResultLayout {
   const { main, brief, others } = createMatrixScorecards(matrix);
   const toNote = (text: string): LabeledLine => ["note", text];
+  const assumed = listAssumptionNotes(
+    matrix.cells.map(({ column, facts }) => ({ ...facts, label: column })),
+  );
   const setup = listSetupLine(matrix.setup);
   const columnsPerTable = Math.max(
     1,
@@ -49,7 +53,7 @@ export function createMatrixLayout(
     }));
     return {
       tables: splitGrid({ ...main, rows }, columnsPerTable),
-      lines: [...setup, ...main.notes.map(toNote)],
+      lines: [...setup, ...[...main.notes, ...assumed].map(toNote)],
     };
   }
   const yearly = listYearlyRows(matrix);
@@ -66,6 +70,7 @@ export function createMatrixLayout(
       ? `The yearly figure assumes independent faults. It counts only outages, and only the faults with a rate: ${kinds}.`
       : [],
     (plan.brief ?? plan).notes,
+    assumed,
   ].flat();
   return {
     tables: splitGrid({ ...brief, columns, rows: [...brief.rows, ...yearly] }, columnsPerTable),

@@ -99,20 +99,21 @@ export async function findScenario(
 
 const maxSuggestions = 3;
 
-/** Suggests the name that was misspelled, or else the best matches of `quorate list`. */
+/** Suggests the name that may have been misspelled, and the best matches of `quorate list`. */
 async function suggestScenarios(io: Pick<Io, "scenarios">, name: string): Promise<string> {
   const scenarios = await readScenarioIndex(io);
   const allNames = scenarios.map((each) => each.name);
   const nearestName =
     findNearestName(name, allNames) ??
     scenarioAliases.get(findNearestName(name, [...scenarioAliases.keys()]) ?? "");
-  if (nearestName !== undefined)
-    return `did you mean ${nearestName}? \`quorate list --all\` shows all ${allNames.length}`;
   const { findBestMatches } = await import("./scenario-search.ts");
   const { words, matches } = findBestMatches(scenarios, name);
   if (matches.length === 0)
-    return `expected one of the ${counted(allNames.length, "scenario")} that \`quorate list --all\` shows`;
-  const best = matches.slice(0, maxSuggestions).map((each) => each.name);
+    return nearestName === undefined
+      ? `expected one of the ${counted(allNames.length, "scenario")} that \`quorate list --all\` shows`
+      : `did you mean ${nearestName}? \`quorate list --all\` shows all ${allNames.length}`;
+  const found = matches.map((each) => each.name);
+  const best = [...new Set([nearestName ?? [], found].flat())].slice(0, maxSuggestions);
   return `did you mean ${oneOf(best)}? \`quorate list ${words.map(shellQuote).join(" ")}\` shows ${counted(matches.length, "matching scenario")}`;
 }
 

@@ -111,15 +111,17 @@ function describeResult({ verdict, expected, notGuaranteed, limit }: PropertyRes
   return notGuaranteed && !limit ? "met, not guaranteed" : "met";
 }
 
+/** @param prefix names the case in a note that applies only to it */
 export function explainMeasuredValue(
   check: PropertyResult,
   result: MeasuredCase,
+  prefix = "",
 ): readonly string[] {
   const { metric = "", verdict } = check;
   const facts = getCaseFacts(result);
   const isSlow = verdict === "broken" && /write\w*Latency/i.test(metric);
   const cause = explainWaitingInLimit(check, verdict, facts) ?? (isSlow && facts.writeLatencyCause);
-  if (cause) return [`${check.limit?.subject ?? metric}: ${cause}`];
+  if (cause) return [`${prefix}${check.limit?.subject ?? metric}: ${cause}`];
   // The latency rows cover only served requests, so they can be far below such a measured value.
   return metric.includes("Latency") && getMetrics(result)[metric]?.lower !== undefined
     ? ["a limit on latency also counts the waits of requests that were not served"]

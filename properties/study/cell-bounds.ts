@@ -52,7 +52,10 @@ export function findCellBounds(
   const isMinority = sides.some(({ position }) => position === "minority");
   const measure = (isMinority && metrics.minorityOutage) || metrics.longestOutage;
   const length = measure && Math.round(1_000 * toBounds(measure).lower);
-  const isShown = length !== undefined && (length < minOutage ? 0 : length) === size;
+  // The metric has no upper bound if any outage is unfinished, which need not be this one.
+  const isOtherOpen = outage !== undefined && facts.endsInOutage && Number.isFinite(own.upper);
+  const isShown =
+    length !== undefined && (length < minOutage ? 0 : length) === size && !isOtherOpen;
   return {
     metric: key,
     ...toBounds(isShown ? measure! : toSampleMeasure(toTimeMetric(own))),

@@ -233,6 +233,10 @@ function describeCount(finding: FindingCount | undefined, point: StudyPoint): st
   const [exact, open] = runs > 1 ? [extreme, "worst: at least "] : ["", "at least "];
   const metric = point.metrics[finding?.metric ?? ""];
   if (finding?.topic === "outage" && point.runs > 1 && metric?.max === amount.value) {
+    // The metric has no upper bound if any outage is unfinished, which need not be the longest.
+    const hasEnded = !amount.isLowerBound || typeof amount.upper === "number";
+    if (hasEnded && metric.upper?.max === null)
+      return `${seeds} (${open}${measureText({ value: amount.value, unit: amount.unit })})`;
     const prefix = runs > 1 && metric.atLeast?.includes("max") ? "worst: " : exact;
     return `${seeds} (${prefix}${formatStatistic(point, finding.metric!, "max")})`;
   }

@@ -5,7 +5,12 @@ import { getMetricLabel } from "../metrics/metric-labels.ts";
 import { formatCapLabel } from "../outcome/cap.ts";
 import { findStandardColumn } from "../outcome/case-cells.ts";
 import { capitalize, lowerFirst } from "../outcome/findings.ts";
-import type { Scorecard, ScorecardCell, ScorecardRow } from "../outcome/scorecard.ts";
+import {
+  isProblem,
+  type Scorecard,
+  type ScorecardCell,
+  type ScorecardRow,
+} from "../outcome/scorecard.ts";
 import type { CellSpread, Study, StudyPoint } from "../results/study-result.ts";
 import { columnOrder } from "./study-cells.ts";
 import { confirmsChange } from "./study-effect.ts";
@@ -66,7 +71,9 @@ export function listColumns({ points }: Study, metrics: readonly string[]) {
   const standard = spreads.filter(({ key, isStandard, worst }) => {
     const isRepeated = metrics.some((name) => findStandardColumn(name) === key);
     const hasAnomaly = key === "consistency" && worst.tone === "bad";
-    return isStandard && (hasAnomaly || !isRepeated);
+    // The share of served requests does not say what happened to the others.
+    const hasUnserved = key === "requestsFailed" && isProblem(worst);
+    return isStandard && (hasAnomaly || hasUnserved || !isRepeated);
   });
   return [
     ...new Map([...chosen, ...standard.map(toColumn)].map((it) => [it.heading, it])).values(),

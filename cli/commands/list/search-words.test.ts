@@ -99,6 +99,11 @@ test("an unknown scenario name gets the first three matches of the search", asyn
   }
 });
 
+test("a similar name does not hide the matches of the search", async (t) => {
+  const { err } = await createTestCli(t).with({ scenarios }).type("run", "dynamodb-failover");
+  t.regex(err, /did you mean mongodb-failover, .*leader-crash/);
+});
+
 test("every built-in scenario has a topic and is listed under it", async (t) => {
   const { out } = await createTestCli(t).with({ scenarios }).type("list", "--all");
   for (const title of Object.values(topics))

@@ -78,7 +78,7 @@ export function listExpectationNotes(run: RunResult): readonly LabeledLine[] {
         if (check.verdict === "unknown") return `${subject} is undecided: ${check.reason}`;
         const assumption = describeAssumption(check, each);
         if (assumption) return `${subject}: ${assumption}`;
-        return explainMeasuredValue(check, each);
+        return explainMeasuredValue(check, each, formatPrefix(run, each));
       }),
   );
   return notes.map((text) => ["note", text]);

@@ -116,3 +116,23 @@ test("the oracle accepts these words, and finds a wrong, missing or repeated one
     t.regex(check(`${detail}, ${detail}`), /^repeated word/);
   }
 });
+
+test("a study of the served share says what happened to the rest, and which outage ended", async (t) => {
+  const file = withKeys({
+    workload: { rate: "20/s", writes: "80%" },
+    faults: [{ at: "5s", isolate: "leader" }],
+    duration: "25s",
+    expect: { metrics: { requestsServed: { min: "99%" } } },
+  });
+  const flags = ["--vary", "electionTimeoutMillis=2s,10s", "--seeds", "3", "--no-report"];
+  const { text } = await run(t, file, ...flags);
+  t.regex(text, /not served, worst .* [\d.]+ % still waiting/);
+  t.regex(text, /2s 14\.1 s, and one unfinished/);
+  t.notRegex(text, /unfinished after/);
+});
+
+test("a note on waiting requests names its case", async (t) => {
+  const expect = { metrics: { requestsServed: { min: "99.9%" } } };
+  const file = withKeys({ systems: ["dynamodb", failover.systems], expect });
+  t.regex((await run(t, file, ...once)).text, /note mongodb:majority: requests served: the limit/);
+});

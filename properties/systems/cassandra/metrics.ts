@@ -1,6 +1,7 @@
 /** Cassandra-specific metrics: divergent keys, hints and read repairs. */
 
-import type { History } from "../../../sim/client/history.ts";
+import type { History, Operation } from "../../../sim/client/history.ts";
+import { classifyFailure } from "../../../sim/client/request-classes.ts";
 import { seconds, toSeconds } from "../../../sim/kernel/time.ts";
 import { connectionSettings } from "../../../sim/systems/cassandra/connection-settings.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
@@ -31,8 +32,12 @@ export function recordCassandra(): Recorder {
   let lastPlacement = "";
   const lastStates = new Map<string, NodeState>();
   let lostHints = 0;
+  let blockedAt = Number.POSITIVE_INFINITY;
   return {
     observer: {
+      onMark(_from, name, now) {
+        if (name === "heartbeat-blocked") blockedAt = Math.min(blockedAt, now);
+      },
       onStep(step, world) {
         const roleStep = step.by(node);
         if (roleStep !== undefined) {
@@ -50,11 +55,14 @@ export function recordCassandra(): Recorder {
         mostlyMissing = Math.max(mostlyMissing ?? 0, measureMissingShare(world));
       },
     },
-    facts({ marks, world }) {
-      if (!marks.has("heartbeat-blocked")) return {};
+    facts({ history, world }) {
+      // Until a heartbeat would have timed out, the driver keeps the node with any buffer.
+      const isAffected = (attempt: Operation) =>
+        attempt.invoked >= blockedAt && classifyFailure(attempt)?.reason === "time-out";
+      if (!history.operations.some(isAffected)) return {};
       const { sendBufferBytes } = getTracker(world).setup.config;
       const isAssumed = sendBufferBytes === connectionSettings.sendBufferBytes.default;
-      const size = isAssumed ? "; its size is assumed, see sendBufferBytes" : "";
+      const size = `; ${isAssumed ? "its size is assumed, " : ""}see sendBufferBytes`;
       return { timeoutCause: `a full send buffer kept the driver on a silent node${size}` };
     },
     measures({ history, marks }) {

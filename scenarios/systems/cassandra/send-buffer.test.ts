@@ -9,9 +9,9 @@ workload: { rate: 60/s, writes: 100%, itemBytes: 900B, keys: 100 }
 faults: [{ at: 2s, crash: storage-a-1, for: 90s }]
 duration: 92s`;
 
-async function run(changes: Record<string, string>) {
+async function run(changes: Record<string, string>, text = file) {
   const options = { seed: 1, mode: "fast", record: false, changes } as const;
-  const { result } = runScenario(await parseScenario(file), options).recording;
+  const { result } = runScenario(await parseScenario(text), options).recording;
   return formatHeadline(describeOutcome(result));
 }
 
@@ -21,4 +21,12 @@ test("a run names the send buffer that kept the driver on a silent node", async 
 
 test("with the larger buffer of EC2, a heartbeat closes the connection", async (t) => {
   t.regex(await run({ sendBufferBytes: "479679" }), /^12\.7\s% of requests failed;/);
+});
+
+test("a full buffer is not the cause of timeouts that precede the blocked heartbeat", async (t) => {
+  const text = `systems: [cassandra:LOCAL_QUORUM]
+workload: { rate: 150/s, writes: 90%, itemBytes: 4KB, keys: 5000 }
+faults: [{ at: 5s, crash: storage-b }]
+duration: 60s`;
+  t.regex(await run({ sendBufferBytes: "4096" }, text), /^[\d.]+\s% of requests failed;/);
 });

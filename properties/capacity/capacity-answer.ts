@@ -1,5 +1,6 @@
 /** Answers "can my table serve my workload?" in one paragraph: yes or no, the limit, and the cost. */
 
+import { unservedWords } from "../../sim/client/unserved.ts";
 import { toFlagName } from "../../sim/parts/text/flag-name.ts";
 import {
   bytesText,
@@ -60,6 +61,8 @@ export interface RunOutcome {
   readonly length: number;
   readonly requests: number;
   readonly throttled: number;
+  /** Those of the throttled requests that were items of a batch that succeeded. */
+  readonly unprocessed?: number;
   /** The requests that failed for another reason. */
   readonly failed: number;
   /** The time from the start of the run to the first throttled attempt, in µs. */
@@ -245,7 +248,12 @@ function matchLimits(run: RunOutcome, plan: CapacityPlan | undefined): readonly 
 }
 
 function describeRunThrottling(run: RunOutcome, [limit, other]: readonly ReachedLimit[]): string[] {
-  const count = `${countText(run.throttled)} of ${countOf(run.requests, "request")} were throttled`;
+  const { throttled, unprocessed = 0 } = run;
+  const words = [
+    ...(unprocessed === 0 || unprocessed < throttled ? [unservedWords.throttled] : []),
+    ...(unprocessed > 0 ? [unservedWords.unprocessed] : []),
+  ];
+  const count = `${countText(throttled)} of ${countOf(run.requests, "request")} were ${words.join(" or ")}`;
   if (limit === undefined) return [`${count} with ${run.throttlingReason}.`];
   // The plan names the limit, but only the run knows when its own throttling began.
   const sentence = `${count}, ${describeLimit({ ...limit, from: run.firstThrottledAfter ?? limit.from })}.`;

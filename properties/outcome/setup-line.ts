@@ -46,8 +46,9 @@ function describeFaults(cases: readonly LabeledSetup[], detail: SetupDetail): re
   const groups = [...groupBy(cases, ({ faults }) => faults?.text ?? "")];
   const [first, ...others] = groups.filter(([text]) => text !== "");
   if (first === undefined) return ["No faults."];
-  if (groups.length === 1 || (detail !== "full" && differOnlyByDatabase(cases)))
-    return [capitalize(first[0])];
+  if (groups.length === 1) return [capitalize(first[0])];
+  if (detail !== "full" && differOnlyByDatabase(cases))
+    return [capitalize(cases.find(({ faults }) => faults?.hasNoRoles)?.faults?.text ?? first[0])];
   const describe = ([text, own]: typeof first) => {
     const labels = [...new Set(own.map(({ label }) => `"${label}"`))];
     const isCounted = labels.length > maxListed && detail !== "full";
@@ -98,9 +99,16 @@ export function summarizeFaults(
   const [length, ...otherLengths] = new Set(
     faults.map(({ from, until }) => (until > from ? lengthText(until - from) : "")),
   );
-  const describe = ({ summary, name, about }: FaultBand) =>
-    (namesMachines ? summary : summary?.replace(` (${about})`, "").replace(machineNames, "")) ??
-    `${name} ${about}`.trim();
+  const omitMachines = ({ summary, about }: FaultBand) =>
+    summary?.replace(` (${about})`, "").replace(machineNames, "");
+  const isAmbiguous = (fault: FaultBand) =>
+    faults.some(
+      (it) => it !== fault && it.from === fault.from && omitMachines(it) === omitMachines(fault),
+    );
+  const describe = (fault: FaultBand) =>
+    (namesMachines || isAmbiguous(fault) ? fault.summary : omitMachines(fault)) ??
+    `${fault.name} ${fault.about}`.trim();
+  const hasNoRoles = faults.every((it) => !it.leaderStandIn && omitMachines(it) === it.summary);
   const text =
     faults.length > maxListed
       ? `the run has ${countFaults(faults)}.`
@@ -112,6 +120,7 @@ export function summarizeFaults(
         ? text
         : faults.map((it) => `${it.name} ${describeTimes(it)}`).join(),
     ...(length && otherLengths.length === 0 && { length }),
+    ...(hasNoRoles && { hasNoRoles }),
   };
 }
 
@@ -182,7 +191,10 @@ export function formatStudySetup({ points }: Pick<Study, "points">) {
       return own.map(({ setup, label, values, case: name }) => {
         const varied = isVaried ? Object.entries(values).map((entry) => entry.join("=")) : [];
         const names = byCase.size > 1 || varied.length === 0 ? [label ?? name] : [];
-        return { ...setup!, label: [...names, ...varied].join(", ") };
+        // The table of a single case does not name it, so its level would appear nowhere.
+        const level = byCase.size === 1 ? /^[a-z-]+:(\S+)$/.exec(label ?? name)?.[1] : undefined;
+        const database = setup!.database + (level ? ` (${level})` : "");
+        return { ...setup!, database, label: [...names, ...varied].join(", ") };
       });
     }),
   );

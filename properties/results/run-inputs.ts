@@ -59,6 +59,8 @@ export interface FaultSummary {
   readonly text: string;
   /** Equal for the same faults on different databases. */
   readonly timeline?: string;
+  /** The text names no role, such as "a secondary", so it is true of any database. */
+  readonly hasNoRoles?: true;
   /** The duration of every fault, if all have the same. */
   readonly length?: string;
 }

@@ -122,8 +122,9 @@ export class CellCounts {
         let rank = 0;
         const median = counts.find(({ cell, runs }) => {
           rank += runs;
-          // Of two middle runs, a metric's median is the one with the lower value.
-          return cell.key === "requestsServed" ? 2 * rank > count : 2 * rank >= count;
+          // Of two middle runs, a metric's median is the one with the lower value. The
+          // unserved share is from the same run as the served one.
+          return cell.key.startsWith("requests") ? 2 * rank > count : 2 * rank >= count;
         })!;
         const isStandard = counts.some(({ cell }) => cell.isStandard);
         const show = (run: CellCount, statistic: Statistic) => {

@@ -2,6 +2,13 @@
 
 /** A short run meets each limit, which the real table would exceed within ten minutes. */
 export const overloaded = {
+  "puts that follow throttled reads": {
+    systems: "dynamodb",
+    table: { wcu: 2, rcu: 2, start: "new" },
+    workload: { rate: "40/s:2s,10/s", requests: "read-then-put", keys: 200 },
+    duration: "5s",
+    expect: { metrics: { requestsThrottled: { max: 150 } } },
+  },
   // 10 puts/s of 3 KB need 30 WCU. The table has 15, and burst capacity for 300 s.
   "orders table on burst capacity": {
     systems: ["dynamodb"],

@@ -13,6 +13,8 @@ export interface LastingLoad {
   readonly shortages: readonly Shortage[];
   /** The reads that the plan leaves out, but that count toward the shares of a run. */
   readonly readBacksPerWrite: number;
+  /** The share of the planned writes that a run sends only after a successful read. */
+  readonly dependentWriteShare: number;
 }
 
 export interface LongerRun {
@@ -76,17 +78,24 @@ export function forecastMetric(
   return formulas[name as MetricName]?.();
 }
 
-function countRequests({ trajectory, shortages, readBacksPerWrite }: LastingLoad, run: LongerRun) {
+function countRequests(load: LastingLoad, run: LongerRun) {
+  const { trajectory, shortages, readBacksPerWrite, dependentWriteShare } = load;
   const count = (direction: "read" | "write", unit: Shortage["unit"], unplanned: number) => {
     const totals = trajectory[direction];
     // Without a lasting shortage, the plan's throttling is not part of this forecast.
     const factor = shortages.some((each) => each.unit === unit) ? run.harmFactor : 0;
     const requests = trajectory.getValue(totals.requests, run.length) + unplanned;
-    const failed = Math.min(requests, factor * trajectory.getValue(totals.failed, run.harmTime));
-    const throttled = factor * trajectory.getValue(totals.throttled, run.harmTime);
+    const planned = factor * trajectory.getValue(totals.failed, run.harmTime);
+    // A request that is never sent is one fewer of the excess.
+    const failed = Math.min(requests, Math.max(0, planned + Math.min(0, unplanned)));
+    const share = unplanned < 0 && planned > 0 ? failed / planned : 1;
+    const throttled = share * factor * trajectory.getValue(totals.throttled, run.harmTime);
     return { served: requests - failed, failed, throttled };
   };
-  const write = count("write", "WCU", 0);
+  const { served, failed } = count("read", "RCU", 0);
+  const dependent =
+    dependentWriteShare * trajectory.getValue(trajectory.write.requests, run.length);
+  const write = count("write", "WCU", failed > 0 ? (-dependent * failed) / (failed + served) : 0);
   const read = count("read", "RCU", readBacksPerWrite * write.served);
   const sum = (field: keyof typeof read) => read[field] + write[field];
   return {

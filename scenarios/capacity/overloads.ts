@@ -1,5 +1,6 @@
 /** Finds what could not sustain the final load of a case, by planning a day of it. */
 
+import { getIncrementWeight, type Mix } from "../../sim/client/workload/mix.ts";
 import type { CapacityOptions, CaseDemand, Outlook } from "../engine/case-demand.ts";
 import type { DescribedReader } from "../engine/described-table.ts";
 import { hasEndlessRate } from "../engine/overrides/rate-schedule.ts";
@@ -44,6 +45,7 @@ export function findOverloads(
     streams,
     shortages,
     readBacksPerWrite: workloads.some(({ readBack }) => readBack) ? 1 : 0,
+    dependentWriteShare: Math.max(0, ...workloads.map(({ mix }) => computeIncrementShare(mix))),
   };
   return {
     overloads: shortages.map(({ requestRate: _, ...overload }) =>
@@ -53,6 +55,14 @@ export function findOverloads(
     ),
     forecastLimit: (metric, isBrokenBy) => forecastLimit(load, demand.length, metric, isBrokenBy),
   };
+}
+
+function computeIncrementShare(mix: Mix): number {
+  const { get, query = 0, scan = 0, transactGet = 0 } = mix;
+  const total = Object.values(mix).reduce((sum, weight = 0) => sum + weight, 0);
+  return (
+    getIncrementWeight(mix) && getIncrementWeight(mix) / (total - get - query - scan - transactGet)
+  );
 }
 
 /** A job, a cycle, a request log and a closed loop have no final rate that could continue. */

@@ -193,7 +193,7 @@ export function planRun(
       ...recording,
       cases: recording.cases.map((each, index) => ({
         ...each,
-        inputs: describeCaseInputs(cases[index]!, Object.keys(input.changes)),
+        inputs: describeCaseInputs(cases[index]!),
       })),
       ...(file && { inputs: { file } }),
     };

@@ -10,7 +10,7 @@ import type { DeployedTable } from "../engine/described-table.ts";
 import type { Case } from "../engine/scenario.ts";
 import { assignClients } from "../engine/table-topology.ts";
 import type { TableDeployment } from "../systems/dynamodb/table-deployment.ts";
-import { adaptWorkload } from "../systems/registry/consistency-level.ts";
+import { adaptWorkload, findIgnoringCase } from "../systems/registry/consistency-level.ts";
 import { getComparisonProfile } from "../systems/registry/databases.ts";
 import type { ConfiguredSystem } from "./deployment/configure-system.ts";
 import { bindExpectations } from "./expect/case-expectations.ts";
@@ -26,7 +26,11 @@ export function createCase(
   expectations: readonly FileExpectation[],
   forOthers: FileColumn["forOthers"],
 ): Case {
-  const userSettings = assignments.flatMap(({ setting, isImplied }) => (isImplied ? [] : setting));
+  const { settings: presets = {} } = file.listed;
+  const userSettings = [
+    ...assignments.flatMap(({ setting, isImplied }) => (isImplied ? [] : setting)),
+    ...Object.keys(presets[findIgnoringCase(presets, file.level?.text ?? "") ?? ""] ?? {}),
+  ];
   const column: FileColumn = {
     name: file.heading,
     userSettings,

@@ -38,8 +38,8 @@ interface BriefColumn {
 
 const { requestsFailed, longestOutage, consistency, lost, throttling } = standardColumns;
 
-/** Long enough for "1.89 s to 2.63 s" and "not linearizable*". */
-const maxCellLength = 17;
+/** Long enough for "80.5 % still waiting" and "not linearizable*". */
+const maxCellLength = 20;
 
 /** Shortens the page's scorecard, and also returns the columns that it omits and each system's notes. */
 export function createBriefTable(scorecard: Scorecard, comparison: Comparison) {

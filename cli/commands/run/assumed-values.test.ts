@@ -32,6 +32,11 @@ test("a failover time is assumed, except in a case that sets the deciding timeou
   t.is(text.split("the failover time").length, 2);
 });
 
+test("a setting that the user sets to its default is not assumed", async (t) => {
+  const { text } = await run(t, crash("dynamodb"), "mine.yaml --set leaderLease=2s");
+  t.regex(text, /the failover time is assumed \(setting failureDetectionTimeout\)/);
+});
+
 test("the documented timeouts of another database are not called assumed", async (t) => {
   t.notRegex((await run(t, crash("mongodb"))).text, /failover time is assumed/);
 });

@@ -85,20 +85,30 @@ for (const [keys, assumed] of [
   [`systems: [cassandra]\n${rate}`, /^: QUORUM reads and writes .*LOCAL_ONE\)\.$/],
   ["systems: [cassandra]\nworkload: { rate: 10/s, reads: eventual }", /^: QUORUM writes /],
   [`systems: ["cassandra:QUORUM"]\n${rate}`],
-  [`systems: [dynamo]\n${rate}`],
+  [`systems: [dynamo]\n${rate}`, /^: R=2, W=2\.$/],
+  [`systems: ["dynamo:R1W1"]\n${rate}`],
   [`systems: [mysql]\n${rate}`, /like Patroni, one semisynchronous replica .*mysql:local/],
   [`systems: ["postgres:on"]\n${rate}`, /^: failover by Patroni\.$/],
   [
     `systems: [postgres]\nsettings: { synchronousStandbys: 1 }\n${rate}`,
     /^: failover by Patroni\.$/,
   ],
-  [`systems: [dynamo, dynamodb]\n${rate}`, /^ for DynamoDB: strong reads/],
+  [`systems: ["dynamo:R2W2", dynamodb]\n${rate}`, /^ for DynamoDB: strong reads/],
   [`systems: [dynamodb, "dynamodb:eventual"]\n${rate}`, /^ for dynamodb: strong reads/],
 ] as const)
   test(`only open choices are assumed: ${collapse(keys)}`, async (t) => {
     const { line } = await run(t, `${keys}\nduration: 1s`);
     t.regex(line.split("Assumed")[1] ?? "", assumed ?? /^$/);
   });
+
+test("faults on named machines are described in words that are true of every database", async (t) => {
+  const rest = `${rate}\nfaults: [{ at: 1s, crash: [storage-b, storage-c] }]\nduration: 2s`;
+  const mixed = await run(t, `systems: [mongodb, cassandra]\n${rest}`);
+  t.regex(mixed.line, /storage-b-1 crashed; .* storage-c-1 crashed/);
+  t.notRegex(mixed.line, /secondary/);
+  const single = await run(t, `systems: [mongodb]\n${rest}`);
+  t.regex(single.line, /\(storage-b-1\) crashed; .* \(storage-c-1\) crashed/);
+});
 
 const crash = `systems: [dynamodb]
 workload: { rate: 10/s }

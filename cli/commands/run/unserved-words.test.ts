@@ -70,6 +70,8 @@ test("a table does not hide the items that successful batches left unprocessed",
   const { text, read } = await run(t, JSON.stringify({ ...batches, cases }), "--seed=1", "--out=o");
   t.regex(text, /setup DynamoDB, 130 requests\/s for 4 s/);
   t.regex(text, / n1 [\d.]+ % left /);
+  const single = await run(t, JSON.stringify(batches), ...once);
+  t.regex(single.text, /answer: No. 10 of 575 requests were left unprocessed /);
   t.regex(text, /left unprocessed \(throttled within batches that succeeded, at the table's/);
   const [{ facts, measures }] = JSON.parse(read("o/results.json")).cases;
   const { count } = facts.requests.unserved.find(({ kind }: never) => kind === "unprocessed");
@@ -128,6 +130,7 @@ test("a study of the served share says what happened to the rest, and which outa
   const { text } = await run(t, file, ...flags);
   t.regex(text, /not served, worst .* [\d.]+ % still waiting/);
   t.regex(text, /2s 14\.1 s, and one unfinished/);
+  t.regex(text, /setup MongoDB \(majority\), 20 requests/);
   t.notRegex(text, /unfinished after/);
 });
 

@@ -99,7 +99,7 @@ export function drawSettings(draw: Draw, file: FileData): FileData {
   const hasDynamoDb = hasSystem(file, "dynamodb");
   const choices = tunedSettings[name]?.filter(
     (each) =>
-      !((each.lagProfile ?? each.gsiDelay) && !hasDynamoDb) &&
+      !((each.lagProfile ?? each.gsiDelay ?? each.partitionBurstDuration) && !hasDynamoDb) &&
       !(each.synchronous_mode_strict && hasSystem(file, "mysql")) &&
       !(each.startsChained && (file.topology?.zones ?? listRegions(file)[0])),
   );

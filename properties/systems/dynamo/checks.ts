@@ -79,6 +79,11 @@ const readFinalState: NonNullable<SystemChecks["readFinalState"]> = ({ world, fa
 /** The checks for Dynamo, which does not guarantee a single order of reads and writes. */
 export const dynamoChecks: SystemChecks = withEstimatedDeadlines({
   getTitle: () => "Dynamo",
+  // Dynamo has no default: each service chose its own quorums.
+  listAssumedDefaults: (settings, { hasDefaultReads, hasDefaultWrites, isUnset }) => [
+    ...(hasDefaultReads && isUnset("readQuorumSize") ? [`R=${settings.readQuorumSize}`] : []),
+    ...(hasDefaultWrites && isUnset("writeQuorumSize") ? [`W=${settings.writeQuorumSize}`] : []),
+  ],
   invariants: [
     dynamoWritesReachWDisks,
     dynamoAcknowledgedVersionsSurvive,

@@ -18,11 +18,14 @@ export function findAssumedValues(
   }: Pick<CaseFacts, "outage" | "localOutage" | "throttling">,
   assembled: Assembled,
 ): Pick<CaseFacts, "assumedValues"> {
-  const { system } = assembled;
+  const { system, userSettings = [] } = assembled;
   const { failover: phases = {}, backPressure = [] } =
     getSystemChecks(system).assumedSettings ?? {};
   const isDefault = (name: string): boolean =>
-    system.settings.some((each) => hasName(each, name) && each.isDefault);
+    system.settings.some(
+      (each) =>
+        hasName(each, name) && each.isDefault && !userSettings.some((set) => hasName(each, set)),
+    );
   const failover = Object.entries(phases)
     .filter(([reason, name]) => isLongPhase(outage ?? localOutage, reason) && isDefault(name))
     .map(([, name]) => name);

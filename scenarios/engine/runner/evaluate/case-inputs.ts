@@ -12,12 +12,8 @@ import {
 } from "../../../../sim/parts/text/number-text.ts";
 import type { PreparedCase } from "../prepare/prepare.ts";
 
-/** @param changed the names of the settings that flags changed */
-export function describeCaseInputs(
-  { chosen, assembled }: PreparedCase,
-  changed: readonly string[],
-): CaseInputs {
-  const names = [...changed, ...(chosen.column?.userSettings ?? [])];
+export function describeCaseInputs({ assembled }: PreparedCase): CaseInputs {
+  const { userSettings: names = [] } = assembled;
   return {
     workloads: assembled.clientGroups.map(({ tenant, clients, from, until, workload }) => ({
       Clients: `${clients.length}${tenant === undefined ? "" : ` (${toDisplayName(tenant, assembled.regions)})`}`,

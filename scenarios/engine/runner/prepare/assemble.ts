@@ -60,6 +60,8 @@ import { validateWorkloadSupport } from "./workload-support.ts";
 
 /** Everything that determines a run, except the seed and the mode. */
 export interface Assembled {
+  /** The settings that a file or flag sets, even if to their defaults. */
+  readonly userSettings?: readonly string[];
   readonly system: System;
   readonly clientSettings: ClientSettings;
 

@@ -82,7 +82,10 @@ export function prepare(
           topology: { ...scenario.topology, ...pins, ...readTopologyChanges(changes) },
         }
       : scenario;
-    const assembled = assemble(placed, chosen, { probeLimit, ...options });
+    const assembled = {
+      ...assemble(placed, chosen, { probeLimit, ...options }),
+      userSettings: [...Object.keys(changes), ...(chosen.column?.userSettings ?? [])],
+    };
     function assembleWithout(disabled: readonly number[]): Assembled {
       const all = [...(chosen.faults ?? scenario.faults)];
       for (const { index, written } of assembled.origins!.values()) all[index] = written;

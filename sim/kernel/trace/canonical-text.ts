@@ -1,6 +1,9 @@
 import { InvariantViolation } from "../assert.ts";
 import { isSetup } from "../topology.ts";
 
+/** A key with this prefix marks an object and is not data. Unlike a symbol, it reaches other threads. */
+export const markPrefix = "\0mark:";
+
 /**
  * Serializes plain data so that two strings are equal exactly when the data is equal. Object keys,
  * Map entries and Set members are sorted. Throws InvariantViolation for functions, class instances
@@ -51,7 +54,9 @@ function getLayout(value: object): Layout {
   const slot = (found.length * 37 + first.length * 11 + last.length * 5 + last.charCodeAt(0)) & 255;
   const cached = layouts[slot];
   if (cached !== undefined && areSameKeys(cached.found, found)) return cached;
-  const fields = found.map((key) => ({ key, name: JSON.stringify(key) }));
+  const fields = found
+    .filter((key) => !key.startsWith(markPrefix))
+    .map((key) => ({ key, name: JSON.stringify(key) }));
   fields.sort((one, other) => byCodeUnits(one.name, other.name));
   const labels = fields.map(({ name }, at) => `${at === 0 ? "" : ","}${name}:`);
   const layout = { found, keys: fields.map(({ key }) => key), labels };

@@ -55,7 +55,7 @@ test("an unknown word gets its synonym or a next step, and nothing unrelated", a
     ["run b.yaml --qps=5", "did you mean --rate?"],
     ["run b.yaml --nodes 5", "`quorate run --help-all` lists the options"],
     ["fuzz dynamo --duration 5s", "did you mean --time?"],
-    ["run split-brain", "did you mean network-partition?"],
+    ["run split-brain", "did you mean network-partition, one-leader-at-a-time or "],
     ["diff", "did you mean compare?"],
     ["settings", "docs/generated/settings.md lists the settings"],
     ["zzz", "`quorate --help` lists the commands"],

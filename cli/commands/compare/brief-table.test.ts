@@ -35,11 +35,13 @@ Gave up both
 ✖ relational:local               43.3 %    79.8 %    5 s       7.35 %  21
 
   setup  5 databases, 10 requests/s for 64 s. From 2 s to 62 s, zone a was
-         partitioned from zones b and c. Assumed for PostgreSQL: failover by
-         Patroni.
+         partitioned from zones b and c. Assumed for Dynamo: R=2, W=2. Assumed
+         for PostgreSQL: failover by Patroni.
   note   cassandra:ONE: available, as no outage lasted to the partition's end
   note   cassandra:QUORUM: no stale reads seen, but not guaranteed
   note   mongodb:majority+local: no stale reads seen, but not linearizable
+  note   dynamodb; dynamodb:eventual: the failover time is assumed (settings
+         failureDetectionTimeout, leaderLease)
   note   "Not served" means failed, or still waiting when the partition ended.
   note   The results with ✖ violate no guarantee at these settings.
 

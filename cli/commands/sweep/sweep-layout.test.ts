@@ -31,6 +31,8 @@ How long do writes stop when a replica fails?
          the leader crashed. Other cases have other faults.
   note   Requests failed on 20 of 20 seeds (at most 66.5 %). Figures for the
          worst case: leader crash, lease=4s.
+  note   leader crash: the failover time is assumed (settings
+         failureDetectionTimeout, leaderLease)
 
 worst seed: npx quorate run leader-election --seed 19 --set lease=4s
 results  store/sweeps/leader-election-HASH/runs.csv

@@ -34,6 +34,7 @@ test("each history oracle notices a falsified result", async (t) => {
   const falsifications: Record<string, (copy: FileData) => unknown> = {
     verdict: (copy) => Object.assign(copy, { verdict: "broken" }),
     served: ({ facts }) => Object.assign(facts.requests, { served: facts.requests.total }),
+    unserved: ({ outcome }) => Object.assign(outcome.availability, { detail: "80 % aborted" }),
     staleness: ({ measures }) => Object.assign(measures.staleReads, { value: 0 }),
     index: ({ file, attempts }) => {
       file.workload.attributes = { state: 3 };

@@ -80,9 +80,9 @@ const readFinalState: NonNullable<SystemChecks["readFinalState"]> = ({ world, fa
 export const dynamoChecks: SystemChecks = withEstimatedDeadlines({
   getTitle: () => "Dynamo",
   // Dynamo has no default: each service chose its own quorums.
-  listAssumedDefaults: (settings, { hasDefaultReads, hasDefaultWrites, isUnset }) => [
-    ...(hasDefaultReads && isUnset("readQuorumSize") ? [`R=${settings.readQuorumSize}`] : []),
-    ...(hasDefaultWrites && isUnset("writeQuorumSize") ? [`W=${settings.writeQuorumSize}`] : []),
+  listAssumedDefaults: (settings, { isUnset }) => [
+    ...(isUnset("readQuorumSize") ? [`R=${settings.readQuorumSize}`] : []),
+    ...(isUnset("writeQuorumSize") ? [`W=${settings.writeQuorumSize}`] : []),
   ],
   invariants: [
     dynamoWritesReachWDisks,

@@ -46,7 +46,8 @@ function buildWith(key: NumericKey, number: number) {
     const { message } = error as Error;
     const [, side, text = ""] =
       /for .*setting \S+ expected at (least|most) ([\w.]+)/.exec(message) ?? [];
-    const limit = key.isInteger ? Number(text) : parseDuration(text)! / 1e6;
+    const limit =
+      key.isInteger || /B$/.test(text) ? Number.parseFloat(text) : parseDuration(text)! / 1e6;
     if (side === "least" ? number < limit : number > limit) return undefined;
     throw new Error(`${formatKey(key)} with ${number}: ${message}`);
   }

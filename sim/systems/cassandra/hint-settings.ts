@@ -19,6 +19,7 @@ const hintedHandoffThrottle: Setting<number> = {
   parse(input) {
     const [, digits = "", unit = "KiB"] = /^(.*?) ?(B|[KMG]i?B)?(?:\/s)?$/.exec(input) ?? [];
     const value = Math.ceil((parseNonNegative(digits) ?? Number.NaN) * unitBytes[unit[0]!]!);
+    if (value > Number.MAX_SAFE_INTEGER) return { expected: "at most 8388607GiB" };
     return Number.isSafeInteger(value)
       ? { value }
       : { expected: "a size such as 1024KiB or 10MiB" };

@@ -73,7 +73,11 @@ for (const world of worlds) {
         const { cases, events } = simulate(short, { changes, maxEvents });
         const failed = cases[0]!.properties.find((each) => each.name === "assertions");
         t.not(failed?.verdict, "broken", `${name}=${value}: ${failed?.reason}`);
-        t.true(events < maxEvents, `${name}=${value}: ${events} events`);
+        if (events < maxEvents) return;
+        // A cluster that never recovers holds elections until the deadline of its last guarantee.
+        t.is(cases[0]!.verdict, "broken", `${name}=${value}: ${events} events`);
+        const longer = simulate(short, { changes, maxEvents: 10 * maxEvents });
+        t.true(longer.events < 10 * maxEvents, `${name}=${value}: ${longer.events} events`);
       }),
       { numRuns: 20 },
     );

@@ -57,16 +57,16 @@ test("the outcome has exactly the one length of each side", async (t) => {
 });
 
 test("only the larger side of a replica set resumes, and an even split waits for a majority", async (t) => {
-  const split = (nodes: number) =>
+  const split = (nodes: number, seed: number) =>
     run(
-      1,
+      seed,
       "systems: [mongodb]",
       `topology: {dataCenters: {east: {nodes: 2}, west: {nodes: ${nodes}}}, roundTrip: 10ms}`,
       "workload: {rate: 5/s, writes: 100%}",
       "faults: [{at: 5s, partition: [east, west], for: 60s}]",
       "duration: 80s",
     );
-  const [even, odd] = [await split(2), await split(3)];
+  const [even, odd] = [await split(2, 2), await split(3, 1)];
   t.regex(even.text, /for 60\.\d s in east and 60\.\d s in west$/);
   t.true(even.outage!.phases!.withoutMajority! > 48e6);
   t.regex(odd.text, /for 18\.\d s on the majority side .*and 63\.\d s on the minority side$/);

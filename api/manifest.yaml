@@ -1471,7 +1471,8 @@ scenarios/runner/final-read-keys:
 scenarios/runner/invariants-for:
   scenarios/engine/runner/evaluate/select-checks.ts: selectInvariants as invariantsFor
 scenarios/runner/judge:
-  scenarios/engine/runner/evaluate/case-verdict.ts: type CaseEvidence as Evidence, type FinalFindings as Finals, evaluateCase as judge, type CaseVerdict as Judged, runFinalChecks as judgeFinals, expectationVerdict as met, worstVerdict as worst
+  scenarios/engine/runner/evaluate/case-verdict.ts: type CaseEvidence as Evidence, type FinalFindings as Finals, evaluateCase as judge, type CaseVerdict as Judged, runFinalChecks as judgeFinals, expectationVerdict as met
+  properties/results/verdict.ts: worstVerdict as worst
 scenarios/runner/main-cases:
   scenarios/engine/overrides/main-cases.ts: withoutControlRuns as mainCases
 scenarios/runner/note-stored:
@@ -1528,7 +1529,8 @@ scenarios/running/in-any-weather: scenarios/released/running
 scenarios/running/invariants-for:
   scenarios/engine/runner/evaluate/select-checks.ts: selectInvariants as invariantsFor
 scenarios/running/judge:
-  scenarios/engine/runner/evaluate/case-verdict.ts: type CaseEvidence as Evidence, type FinalFindings as Finals, evaluateCase as judge, type CaseVerdict as Judged, runFinalChecks as judgeFinals, expectationVerdict as met, worstVerdict as worst
+  scenarios/engine/runner/evaluate/case-verdict.ts: type CaseEvidence as Evidence, type FinalFindings as Finals, evaluateCase as judge, type CaseVerdict as Judged, runFinalChecks as judgeFinals, expectationVerdict as met
+  properties/results/verdict.ts: worstVerdict as worst
 scenarios/running/main-cases:
   scenarios/engine/overrides/main-cases.ts: withoutControlRuns as mainCases
 scenarios/running/phases:

@@ -7,11 +7,9 @@ import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
-import { createMatrixScorecards } from "../properties/fault-matrix/matrix-scorecard.ts";
 import { getCheckName } from "../properties/results/check-aliases.ts";
 import { renderAnimationFile } from "../reports/readme/animation-file.ts";
 import { renderCapacityFile } from "../reports/readme/capacity-file.ts";
-import { drawScorecardFile, renderScorecardFile } from "../reports/readme/scorecard-file.ts";
 import { renderStudyFile } from "../reports/readme/study-file.ts";
 import leaderElection from "../scenarios/catalog/generated/leader-election.generated.ts";
 import { runScenario } from "../scenarios/engine/run.ts";
@@ -41,16 +39,9 @@ async function runPictureCommand(
   path: string,
   ...flags: readonly string[]
 ): Promise<{ readonly out: string; readonly directory: string }> {
-  const readme = readFileSync(
-    new URL(path.startsWith("docs/") ? "README.md" : "docs/capacity.md", root),
-    "utf8",
-  );
+  const readme = readFileSync(new URL("docs/capacity.md", root), "utf8");
   const [, command] = new RegExp(`npx quorate (.*)\n\`{3}\n\n!\\[.*\\]\\(${path}\\)`).exec(readme)!;
   const { type, directory } = createTestCli(t).with({ scenarios });
-  cpSync(
-    new URL("docs/example/survives.yaml", root),
-    join(directory, "docs/example/survives.yaml"),
-  );
   const { code, out, err } = await type(...command!.split(" "), ...flags);
   t.is(code, 0, err);
   return { out, directory };
@@ -60,26 +51,6 @@ test.serial("the manual's capacity chart shows the result of its command", async
   const path = "docs/capacity.svg";
   const { out } = await runPictureCommand(t, "capacity.svg", "--json", "--no-report");
   checkPicture(t, path, renderCapacityFile(JSON.parse(out)));
-});
-
-test.serial("the README's scorecard shows the result of its command", async (t) => {
-  const path = "docs/comparison.svg";
-  const { directory } = await runPictureCommand(t, path, "--jobs", "1", "--out", "out");
-  const page = readFileSync(join(directory, "out/report.html"), "utf8");
-  const [, comparison] = / id="results">(.*?)<\/script>/s.exec(page)!;
-  checkPicture(t, path, renderScorecardFile(JSON.parse(comparison!)));
-});
-
-test.serial("the README's fault matrix shows the result of its command", async (t) => {
-  const path = "docs/fault-matrix.svg";
-  const { matrix } = JSON.parse((await runPictureCommand(t, path, "--json")).out);
-  const { brief: grid, main } = createMatrixScorecards(matrix);
-  const shown = {
-    ...grid,
-    notes: main.notes,
-    headline: `${matrix.outcome.label}.`,
-  };
-  checkPicture(t, path, drawScorecardFile("Which faults does this deployment survive?", shown));
 });
 
 test.serial("the README's animation shows the run that `npm start` produces", (t) => {

@@ -139,10 +139,17 @@ test.serial(
     t.deepEqual(await listIds(page, ".panel[open]:visible"), ["case-1-checks"]);
     t.is(new URL(page.url()).hash, "#case=1");
 
+    await page.emulateMedia({ media: "print" });
     await page.evaluate("dispatchEvent(new Event('beforeprint'))");
-    t.is(await page.locator(".panel:not([open]):visible").count(), 0, "printing opens every panel");
-    t.is(await page.locator(`${selectTimeline(1)} svg`).getAttribute("width"), "720");
+    t.deepEqual(await listIds(page, ".panel:visible"), ["case-1-checks"], "only open panels print");
+    t.true(
+      await page
+        .locator(`${selectTimeline(1)} svg`)
+        .first()
+        .isVisible(),
+    );
     await page.evaluate("dispatchEvent(new Event('afterprint'))");
+    await page.emulateMedia({ media: "screen" });
     t.deepEqual(await listIds(page, ".panel[open]:visible"), ["case-1-checks"]);
 
     await page.getByRole("button", { name: "Expand all" }).click();
@@ -201,7 +208,7 @@ test.serial("a link opens the case and the panel of its target [needs chromium]"
 });
 
 test.serial(
-  "an animation below an overview starts at the linked step [needs chromium]",
+  "an animation below the timeline starts at the linked step [needs chromium]",
   async (t) => {
     const recording = getFailover();
     const lead = { picture: "metrics", metrics: ["longestOutage"] } as const;
@@ -241,8 +248,10 @@ for (const [what, render] of pages) {
       const answer = await page.locator(".result").boundingBox();
       t.true(answer !== null && answer.y + answer.height < 930, "the first screen has the answer");
       if (what === "long words") return;
-      const picture = await page.locator("#lead, #film, #course-panel").first().boundingBox();
-      t.true(picture !== null && picture.y < 930 - 60, "and a picture");
+      const tops = await page
+        .locator(".in-cell, #incidents .canvas, #lead .canvas, #film")
+        .evaluateAll((all) => all.map((each) => each.getBoundingClientRect().top));
+      t.true(Math.min(...tops) < 930 - 60, "and a picture");
     },
   );
 }

@@ -28,8 +28,9 @@ test("a configuration that the real system would reject is noted in its case, as
     ...one,
     result: { ...one.result, warnings: ["index <i>x</i> would be refused"] },
   }));
-  const page = renderReport({ ...recording, cases });
-  t.regex(page, /Warning:<\/b> index &lt;i&gt;x&lt;\/i&gt; would be refused/);
+  const result = { ...recording.result, cases: cases.map((each) => each.result) };
+  const page = renderReport({ ...recording, result, cases });
+  t.regex(page, /warning: index &lt;i&gt;x&lt;\/i&gt; would be refused/);
 });
 
 test("the page makes no network requests", (t) => {
@@ -97,18 +98,14 @@ test("defaults appear once in a collapsed section, and each case shows its own o
 
 test("with several cases, the summary compares the scenario's metrics", (t) => {
   const recording = sampleDrift("broken");
-  const page = renderReport({
-    ...recording,
-    result: { ...recording.result, figures: ["servingOverlap", "none such"] },
-    cases: recording.cases.map((one, index) => ({
-      ...one,
-      result: {
-        ...one.result,
-        measures: { servingOverlap: { value: index * 250_000, unit: "µs" } },
-      },
-    })),
-  });
-  const [, picture = ""] = / id="cases-figures"([\s\S]*?)<\/table>/.exec(page) ?? [];
+  const cases = recording.cases.map((one, index) => ({
+    ...one,
+    result: { ...one.result, measures: { servingOverlap: { value: index * 250_000, unit: "µs" } } },
+  }));
+  const figures = ["servingOverlap", "none such"];
+  const result = { ...recording.result, figures, cases: cases.map((each) => each.result) };
+  const page = renderReport({ ...recording, result, cases });
+  const [, picture = ""] = / id="cases"([\s\S]*?)<\/table>/.exec(page) ?? [];
   t.regex(picture, /two serving leaders[\s\S]*None[\s\S]*250\sms/);
   t.is(picture.match(/data-heading="[^"]*(two serving leaders|none such)"/gi)?.length, 2);
 });
@@ -126,7 +123,7 @@ test("every check of every case has a row", (t) => {
 test("the summary appears before the individual cases", (t) => {
   t.true(drift.indexOf('id="cases"') < drift.indexOf('id="case-1"'));
   t.true(drift.indexOf('id="case-1"') < drift.indexOf('id="case-2"'));
-  t.true(outage.includes('class="panel" id="cases"'), "that of a single case is collapsed");
+  t.true(outage.indexOf('id="cases"') < outage.indexOf('id="lead"'));
 });
 
 test("a control run is shown as an expected failure, and a violation as a violation", (t) => {
@@ -136,7 +133,7 @@ test("a control run is shown as an expected failure, and a violation as a violat
   const result = { ...control.result, lead: { cases: [1] as const } };
   t.regex(renderReport({ ...control, result }), /Jump to the expected violation/);
   const broken = renderReport(sampleDrift("holds"));
-  t.regex(broken, /<b class="unexpected broken">Unexpected failure/);
+  t.regex(broken, /class="result broken".*class="failed-check".*?Failed: /s);
   t.regex(broken, /href="#case=2&amp;t=12.430">Jump to the first violation/);
   t.notRegex(broken, /expected to fail/);
   t.regex(broken, /<code>npx quorate shrink [^<]+<\/code>/);
@@ -145,7 +142,7 @@ test("a control run is shown as an expected failure, and a violation as a violat
 
 test("a run in which nothing happened is unknown, and the page explains why", (t) => {
   const page = renderReport(sampleNothing());
-  t.regex(page, /<b class="unexpected unknown">Inconclusive/);
+  t.regex(page, /class="answer">Inconclusive: /);
   t.regex(page, /the history is empty/);
   t.regex(page, /No requests were sent in this run/);
 });

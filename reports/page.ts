@@ -16,12 +16,10 @@ import { renderCollapsedPanel } from "./layout/collapsed-panel.ts";
 import { type PageOptions, renderChartPage } from "./layout/html-page.ts";
 import { renderInputsPanel } from "./layout/inputs-panel.ts";
 import { type LeadSection, renderLeadSection } from "./lead/lead-section.ts";
-import { renderWarnings } from "./panels/announcements.ts";
-import { renderBanner, renderReplay, renderRunFacts } from "./panels/banner.ts";
+import { renderReplay, renderRunFacts, renderRunSummary } from "./panels/banner.ts";
 import { renderBillSection } from "./panels/bill.ts";
 import { renderCaseSection } from "./panels/case-section.ts";
 import { renderCaseSwitcher } from "./panels/case-switcher.ts";
-import { renderCaseSummary } from "./panels/comparison.ts";
 import { renderDefaults } from "./panels/configuration.ts";
 import { renderFailureExplanation } from "./panels/failure-panel.ts";
 import { renderRawResults } from "./panels/raw-results.ts";
@@ -45,11 +43,8 @@ export function renderReport(
   const title = result.question || result.scenario;
   const hasFiles = options?.navigation === undefined && recording.inputs?.pageName === undefined;
   const content = [
-    renderBanner(result, cases),
-    (cases.length > 1 || result.baseline) &&
-      markup`<section id="cases" aria-label="Summary">${renderCaseSummary(result, cases)}</section>`,
+    renderRunSummary(result, cases, recording.inputs),
     lead?.content,
-    cases.length > 1 && renderWarnings(recording.cases.map((each) => each.result)),
     recording.leastRun && renderFailureExplanation(recording.leastRun, result),
     renderReplay(result, recording.inputs),
     renderDetails(recording, cases, lead),
@@ -67,23 +62,19 @@ function renderDetails(
 ): Markup {
   const labels = recordings.map((each) => getCaseLabel(result, each.result));
   const { findings, timelineCases } = lead ?? {};
-  const isSingle = cases.length === 1 && !result.baseline;
-  const summary =
-    (isSingle || findings?.markup) &&
-    renderCollapsedPanel(
-      isSingle ? "cases" : "findings",
-      "Findings",
-      "What did the application see, and why?",
-      [isSingle && renderCaseSummary(result, cases), findings],
-    );
+  // The summary of a single case has its findings.
   const runPanels = [
-    !isSingle && summary,
+    (cases.length > 1 || result.baseline) &&
+      findings?.markup &&
+      renderCollapsedPanel("findings", "Findings", "What did the application see, and why?", [
+        findings,
+      ]),
     result.bill && renderBillSection(result.bill),
     renderInputsPanel(inputs),
     renderDefaults(result.cases),
     renderRawResults({ ...result, outcome: describeOutcome(result) }),
   ];
-  return markup`<section id="details">${renderCaseSwitcher(labels, selectLeadCases(result)[0])}${isSingle && summary}${cases.map((view) => renderCaseSection(view, result, inputs, timelineCases?.includes(view)))}
+  return markup`<section id="details">${renderCaseSwitcher(labels, selectLeadCases(result)[0])}${cases.map((view) => renderCaseSection(view, result, inputs, timelineCases?.includes(view)))}
 ${cases.length > 1 ? markup`<div class="run-panels"><p class="eyebrow">For all cases</p>${runPanels}</div>` : runPanels}</section>
 `;
 }

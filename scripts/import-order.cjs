@@ -51,11 +51,11 @@ module.exports = {
   reports: {
     text: "HTML escaping, CSV and links",
     statistics: "the quantiles and intervals that pages show",
+    summary: "the layout of each kind of result, which the terminal and the pages render",
     style: "style sheets and themes",
     drawing: "text fitting, legends and patterns in SVG",
-    layout: "the page frame, header, tables and badges",
+    layout: "the page frame, and the HTML of a result's summary",
     viewer: "time charts, and the data of a case that they draw",
-    "bar-charts": "bar charts of metrics by case",
     animation: "the animation of a run",
     inspector: "the details and path of one request",
     lead: "the picture that opens a run's report",

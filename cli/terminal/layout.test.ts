@@ -1,13 +1,13 @@
 import test from "ava";
-import { type ResultLayout, renderLayout } from "./layout.ts";
+import { renderLayout, type TextLayout } from "./layout.ts";
 import { createPaint } from "./terminal.ts";
 
-const render = (layout: ResultLayout) =>
+const render = (layout: TextLayout) =>
   renderLayout(layout, createPaint({ isTerminal: false }, { environment: {} }), 40);
 
 test("the answer follows the question, and the labeled lines keep one order", (t) => {
   const heading = { title: "crash, seed 1", question: "How long?" };
-  const body: ResultLayout = {
+  const body: TextLayout = {
     answer: "For 2 s.",
     tables: [[["outage", "2 s"]], [], ""],
     lines: [

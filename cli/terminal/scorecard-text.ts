@@ -1,6 +1,7 @@
 import { lowerFirst } from "../../properties/outcome/findings.ts";
 import { toneColors, toneSymbols } from "../../properties/outcome/outcome.ts";
 import {
+  isMarkedRow,
   isProblem,
   type Scorecard,
   type ScorecardCell,
@@ -186,10 +187,6 @@ const paintCell = (cell: ScorecardCell | undefined, paint: Paint): Cell => ({
   text: formatCell(cell),
   ...(isProblem(cell) && { paint: paint.verdict[toneColors[cell!.tone!]] }),
 });
-
-/** Only lost data and wrong results are marked. The cells state every other problem in words. */
-export const isMarkedRow = ({ cells, isMarked }: ScorecardRow): boolean =>
-  isMarked ?? cells.some((cell) => cell?.tone === "bad");
 
 const getSymbol = (row: ScorecardRow): string => (isMarkedRow(row) ? toneSymbols.bad : " ");
 

@@ -13,10 +13,11 @@ import type {
 } from "../../properties/results/study-result.ts";
 import { StudyCollector } from "../../properties/study/collector.ts";
 import { toSampleMeasure, unknownCapacityName } from "../../properties/study/findings.ts";
-import { createStudyScorecard } from "../../properties/study/study-scorecard.ts";
+import { renderSummaryBody } from "../../reports/layout/result-summary.ts";
 import { formatRunsCsv } from "../../reports/study/runs-csv.ts";
+import { summarizeStudy } from "../../reports/study/study-summary.ts";
 import { renderLayout } from "./layout.ts";
-import { createStudyLayout, renderStudyOutcome } from "./study-text.ts";
+import { createStudyText, renderStudyOutcome } from "./study-text.ts";
 import { createPaint } from "./terminal.ts";
 
 type Fields = Partial<CaseSample>;
@@ -46,11 +47,8 @@ function render(study: Study, verbose = false): string {
   const paint = createPaint({ isTerminal: false }, { environment: {} });
   const formatReplay = (_: unknown, seed: number) => `run --seed ${seed}`;
   return (
-    renderLayout(
-      createStudyLayout(study, { paint, width: 100, formatReplay, verbose }),
-      paint,
-      100,
-    ) + renderStudyOutcome(study, paint, true)
+    renderLayout(createStudyText(study, { paint, width: 100, formatReplay, verbose }), paint, 100) +
+    renderStudyOutcome(study, paint, true)
   );
 }
 
@@ -147,11 +145,9 @@ for (const [title, runs, median, worst] of [
     t.true(text.includes(` a ${median} for some keys ${worst} for some keys `), text);
     t.regex(text, new RegExp(`(was|from) ${median} at v=a`));
     t.true(text.includes(`(worst: ${worst})`), text);
-    const cell = createStudyScorecard(study, study.points, []).rows[0]!.cells[0]!;
-    t.is(
-      cell.text.replaceAll(/\s/g, " "),
-      `Median ${median} for some keys, worst ${worst} for some keys`,
-    );
+    const { markup } = renderSummaryBody(summarizeStudy(study, { verdict: "holds" }));
+    const page = markup.replaceAll(/<[^>]*>/g, " ").replaceAll(/\s+/g, " ");
+    t.true(page.includes(` ${median} for some keys worst: ${worst} for some keys `), page);
   });
 
 test("a study prints each authored note once, and names the seed of one that varies", (t) => {

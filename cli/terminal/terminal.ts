@@ -1,5 +1,6 @@
 import Table from "cli-table3";
 import type { Verdict } from "../../properties/results/verdict.ts";
+import type { Field } from "../../reports/summary/layout.ts";
 import type { Io, Screen } from "./io.ts";
 import { printable } from "./printable.ts";
 
@@ -27,13 +28,6 @@ export function createPaint(
     verdict: { holds: ansiStyle(94, 39), unknown: ansiStyle(33, 39), broken: ansiStyle(91, 39) },
   };
 }
-
-/** A symbol for each verdict, so that color is never the only indicator. */
-export const verdictSymbols: Readonly<Record<Verdict, string>> = {
-  holds: "✔",
-  unknown: "?",
-  broken: "✖",
-};
 
 export interface Cell {
   /** Each element of an array starts a new line. */
@@ -133,12 +127,6 @@ export function fitColumns(cells: readonly (readonly Cell[])[], width: number): 
   }
   return widths;
 }
-
-export type Field = readonly [name: string, value: string];
-
-/** Makes one field of each text, with the name next to the first one only. */
-export const labelFirst = (name: string, texts: readonly string[]): readonly Field[] =>
-  texts.map((text, index) => [index === 0 ? name : "", text]);
 
 /** Renders a line such as "verdict: holds — no acknowledged write was lost". */
 export const renderVerdict = (verdict: Verdict, sentence: string, paint: Paint): string =>

@@ -36,6 +36,12 @@ export function createMatrixScorecards(
       const text = `${prefix}${cap ? `${formatCapLabel(cap.text)}: ` : ""}${summary}${failure}`;
       const replay = formatReplay && { file: cell.file, command: formatReplay(cell) };
       const shown = { tone: getCellTone(cell), text, brief, replay };
+      if (
+        verdict === "holds" &&
+        shown.tone === "degraded" &&
+        ["stale", "slow"].includes(cell.class)
+      )
+        return { ...shown, isTransient: true };
       if (cell.class !== "recovers" || verdict !== "holds") return shown;
       // A failover may also go unnoticed.
       const wasDegraded = cell.tone === "degraded" || cell.tone === "bad";

@@ -36,6 +36,8 @@ export type FailureRates = Partial<
 
 export interface MatrixPlan {
   readonly faults: "each" | "pairs";
+  /** The question of the user's file. */
+  readonly question?: string;
   readonly cells: readonly PlannedCell[];
   readonly failureRates?: FailureRates | undefined;
   /** The user's expectations that the cells lack. */

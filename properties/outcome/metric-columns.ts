@@ -39,11 +39,11 @@ function createColumns(run: ScoredRun, name: string, label: string): readonly Co
   const named = isLongestLag(metric, all) ? standardColumns.lag : namedColumns.get(metric);
   if (named !== undefined) {
     const keepsHeading = !hasOwnLabel && namedColumns.has(metric);
-    return [keepsHeading ? named : { heading: capitalize(label), describe: named.describe }];
+    return [keepsHeading ? named : { ...named, heading: capitalize(label), metric }];
   }
   const check = cases.flatMap(({ properties }) => properties).find((each) => each.name === name);
   const heading = capitalize(check ? getCheckLabel(check, lead) : label);
-  return [{ heading, describe: (result) => describeValue(result, name, cases) }];
+  return [{ heading, metric: name, describe: (result) => describeValue(result, name, cases) }];
 }
 
 function describeValue(

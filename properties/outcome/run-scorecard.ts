@@ -140,6 +140,7 @@ function createScorecard(run: RunResult, candidates: readonly Column[]): Scoreca
   return {
     subject: "Case",
     columns: columns.map(({ heading }) => heading),
+    metrics: columns.map(({ metric }) => metric),
     rows: omitRepeatedRows(listScoredCases(run).map((each) => createRow(run, each, columns))),
     notes: columns.some(({ heading }) => heading.endsWith(" side"))
       ? locateSides(listFinishedCases(run))

@@ -20,13 +20,19 @@ export interface Scorecard {
   readonly hasUnwrappedCells?: boolean;
   /** The number of leading columns that a narrow terminal shows even if they have no problem. */
   readonly requiredColumns?: number;
+  /** On pages, the key of the cells' pictures or tints. `look` is the class of a sample. */
+  readonly legend?: readonly { readonly look?: string; readonly text: string }[];
+  /** On pages, a cell with a problem is tinted. */
+  readonly isTinted?: boolean;
+  /** The metric that each column shows, if it shows one. */
+  readonly metrics?: readonly (string | undefined)[];
   /** In the terminal, a heading above the first `span` columns, whose own headings are single words. */
   readonly sharedHeading?: { readonly text: string; readonly span: number };
 }
 
 export interface ScorecardRow {
   readonly name: string;
-  /** A second line on pages, such as the settings. */
+  /** Follows the name on pages, such as the consistency level. */
   readonly detail?: string | undefined;
   readonly link?: string | undefined;
   /** Starts a group of rows, such as the variants of one case. */
@@ -42,7 +48,7 @@ export interface ScorecardRow {
 export interface ScorecardCell {
   /** Absent for a value that is neither good nor bad. */
   readonly tone?: OutcomeTone | undefined;
-  /** The problem ended by itself. Pages leave the cell unfilled, so that lasting harm stands out. */
+  /** Clients are served before the fault ends. Pages tint the cell lightly, so that outages stand out. */
   readonly isTransient?: true | undefined;
   readonly text: string;
   /** A shorter text for the terminal. */
@@ -53,14 +59,41 @@ export interface ScorecardCell {
   readonly detail?: string | undefined;
   /** Pages show it on request, below the detail. */
   readonly explanation?: string | undefined;
+  readonly picture?: CellPicture | undefined;
   /** Pages show the cell's own scenario file and command on request. */
   readonly replay?: { readonly file: string; readonly command: string } | undefined;
 }
 
+/** Pages draw it in a cell. Positions and lengths are shares of the cell's width or height. */
+export type CellPicture =
+  | { readonly kind: "bar"; readonly length: number }
+  | {
+      readonly kind: "spread";
+      readonly axis: readonly string[];
+      readonly runs: readonly number[];
+      readonly median: number;
+      /** Set if some runs have only a lower bound. */
+      readonly upperBound?: number;
+      readonly limits: readonly number[];
+    }
+  | {
+      readonly kind: "strip";
+      readonly axis: readonly string[];
+      /** A window without requests is undefined. */
+      readonly windows: readonly (readonly [unserved: number, stale: number] | undefined)[];
+      readonly faults: readonly (readonly [from: number, until: number])[];
+    };
+
 export interface ScorecardColumn<Subject> {
   readonly heading: string;
+  /** The name of a metric or a named column, or several equivalent ones, as in "a|b". */
+  readonly metric?: string;
   readonly describe: (subject: Subject) => ScorecardCell | undefined;
 }
 
 export const isProblem = (cell: ScorecardCell | undefined): boolean =>
   cell?.tone === "bad" || cell?.tone === "degraded";
+
+/** Only lost data and wrong results are marked. The cells state every other problem in words. */
+export const isMarkedRow = ({ cells, isMarked }: ScorecardRow): boolean =>
+  isMarked ?? cells.some((cell) => cell?.tone === "bad");

@@ -55,8 +55,12 @@ function describeFaults(cases: readonly LabeledSetup[], detail: SetupDetail): re
     return `In ${isCounted ? countOf(labels.length, "case") : joinWithAnd(labels)}, ${text}`;
   };
   if (detail === "full") return [first, ...others].map(describe);
-  if (detail === "usual")
-    return [describe(first), ...(others.length > 0 ? ["Other cases have other faults."] : [])];
+  // A restart, for example, ends when each database is back.
+  const rest =
+    new Set(cases.map(({ faults }) => faults?.starts ?? faults?.text)).size === 1
+      ? "In the other cases, such faults start at the same times."
+      : "Other cases have other faults.";
+  if (detail === "usual") return [describe(first), ...(others.length > 0 ? [rest] : [])];
   const [length, ...otherLengths] = new Set(
     cases.flatMap(({ faults }) => (faults ? [faults.length] : [])),
   );
@@ -120,6 +124,9 @@ export function summarizeFaults(
         ? text
         : faults.map((it) => `${it.name} ${describeTimes(it)}`).join(),
     ...(length && otherLengths.length === 0 && { length }),
+    ...(faults.length <= maxListed && {
+      starts: faults.map(({ name, from }) => `${name} ${from}`).join(),
+    }),
     ...(hasNoRoles && { hasNoRoles }),
   };
 }

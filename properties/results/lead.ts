@@ -22,7 +22,7 @@ export interface Lead<CaseReference = number> {
   /** The case that the headline describes, and the case that is drawn next to it. */
   readonly cases?: readonly [main: CaseReference, contrast?: CaseReference];
   /**
-   * The metrics that the "metrics" picture draws. Defaults to the scenario's key metrics. The name
+   * The metrics that the table of cases shows. Defaults to the scenario's key metrics. The name
    * of a check adds a column that says "yes" if the check holds and "no" if it is broken. "a|b" draws
    * metric b for a case that lacks metric a.
    */

@@ -6,6 +6,8 @@ export interface RecordedInputs {
   readonly runFile?: string;
   /** The files that a replay needs and that the run identifies only by hash. */
   readonly needed?: readonly NeededFile[];
+  /** The terminal's lines about the table and about what each database lacks. */
+  readonly tableLines?: readonly (readonly [name: string, text: string])[];
   /** The name of the page, if it is written without the run's other files. */
   readonly pageName?: string;
 }
@@ -59,6 +61,8 @@ export interface FaultSummary {
   readonly text: string;
   /** Equal for the same faults on different databases. */
   readonly timeline?: string;
+  /** Equal for faults of the same kinds that start at the same times. */
+  readonly starts?: string;
   /** The text names no role, such as "a secondary", so it is true of any database. */
   readonly hasNoRoles?: true;
   /** The duration of every fault, if all have the same. */

@@ -5,7 +5,7 @@ import type { Measure } from "./measure.ts";
 import type { OutcomeTone, Topic } from "./outcome-result.ts";
 import type { SimulatedCase } from "./run-inputs.ts";
 import type { IdenticalRun, RunEvidence } from "./run-result.ts";
-import type { Verdict } from "./verdict.ts";
+import type { CheckedLimit, Verdict } from "./verdict.ts";
 
 /** The values of each varied setting or path, as the user wrote them. */
 export type Variation = Readonly<Record<string, readonly string[]>>;
@@ -80,6 +80,7 @@ export interface FindingCount extends SampleFinding {
 export interface ExpectationName {
   readonly subject: string;
   readonly limit?: string;
+  readonly bounds?: NonNullable<CheckedLimit["bounds"]>;
 }
 
 /** What a study keeps of one case of one run. It is stored in `results.jsonl`. */

@@ -1,4 +1,4 @@
-/** A study's table for the terminal, in which each varied value and each statistic has a column. */
+/** A study's table, in which each varied value and each statistic has a column. */
 
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { lowerFirst } from "../outcome/findings.ts";
@@ -36,14 +36,23 @@ function listStatisticColumns(
   });
 }
 
+export interface StudyColumn {
+  readonly heading: string;
+  readonly isPaired?: boolean;
+  /** One for each shown point. */
+  readonly cells: readonly (ScorecardCell | undefined)[];
+}
+
+/** @param leading the columns that precede those of the statistics */
 export function createBriefScorecard(
   study: Study,
   shown: readonly StudyPoint[],
   metrics: readonly string[],
+  leading: readonly StudyColumn[] = [],
 ): Scorecard {
   const { points } = study;
   const varied = Object.keys(study.vary);
-  const columns = listStatisticColumns(study, shown, metrics);
+  const columns = [...leading, ...listStatisticColumns(study, shown, metrics)];
   const byScenario = groupBy(points, ({ scenario }) => scenario);
   const hasCases =
     varied.length === 0 || shown.some((it) => formatCaseName(it, byScenario.get(it.scenario)!));

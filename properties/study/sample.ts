@@ -100,7 +100,11 @@ function sampleExpectation(check: PropertyResult) {
   const { limit, expected, expectation } = check;
   const name =
     limit && expected === "holds"
-      ? { subject: limit.subject, limit: limit.range }
+      ? {
+          subject: limit.subject,
+          limit: limit.range,
+          ...(limit.bounds && { bounds: limit.bounds }),
+        }
       : { subject: getCheckLabel(check) + (expected === "broken" ? " is violated" : "") };
   return { ...name, verdict: expectation! };
 }

@@ -50,5 +50,5 @@ export const animationPageStyle = `
 .film-plays .film-strip h3{margin:0;height:100%;font-size:12px;line-height:1.3}.film-plays .film-strip a{display:flex;flex-direction:column;width:100%;padding:6px 8px 4px;border:1px solid var(--hair);border-radius:4px}.film-plays .film-strip a:hover{border-color:var(--faint)}
 .film-plays .film-strip a[aria-current]{border-color:var(--ink);box-shadow:inset 0 3px var(--ink)}}
 .film-strip .is-wrong span{color:var(--failed)}
-@media print{.film-plays .film-player{display:none}}
+@media print{.film-plays .film-player,.film-events{display:none}.film-strip{grid-template-columns:1fr 1fr;gap:12px 20px}.film-strip li{break-inside:avoid}.film-strip :is(h3,p){margin:2px 0;font-size:11px}}
 `;

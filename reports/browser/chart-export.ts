@@ -32,20 +32,38 @@ function copyWithStyles(source: Element): Element {
   return copy;
 }
 
+/** A picture leaves its page, so it names its case and says what was simulated. */
+function describeSource(svg: Element): readonly string[] {
+  const heading = svg.closest(".pane,.case")?.querySelector(".pane-heading h3,.case-heading h2");
+  const setup = document.querySelector(".simulated")?.textContent ?? "Simulated by Quorate";
+  return [...(heading ? [`Case: ${heading.textContent.trim()}`] : []), setup];
+}
+
 function serializeSvg({ svg, title, keys = [] }: ChartExport): string {
   const { width, height } = svg.viewBox.baseVal;
   const { backgroundColor, color, fontFamily } = getComputedStyle(document.body);
-  const lines = [{ text: title, fill: color }, ...keys].flatMap(({ text, fill }) =>
-    wrapText(text, width, { size: 14, style: "bold" }).map((line) => ({ line, fill })),
+  const source = describeSource(svg).map((text) => ({ text, fill: color, weight: 400 }));
+  const lines = [{ text: title, fill: color }, ...source, ...keys].flatMap(({ text, ...look }) =>
+    wrapText(text, width, { size: 14, style: "bold" }).map((line) => ({
+      line,
+      weight: 600,
+      ...look,
+    })),
   );
   const top = margin + 18 * lines.length + 8;
   const size = { width: width + 2 * margin, height: top + height + margin };
   const file = document.createElementNS(svg.namespaceURI, "svg");
   setAttributes(file, { ...size, viewBox: `0 0 ${size.width} ${size.height}` });
   appendSvg(file, "rect", { ...size, fill: backgroundColor });
-  const font = { "font-family": fontFamily, "font-size": 14, "font-weight": 600 };
-  for (const [index, { line, fill }] of lines.entries())
-    appendSvg(file, "text", { ...font, fill, x: margin, y: margin + 12 + 18 * index }).append(line);
+  const font = { "font-family": fontFamily, "font-size": 14 };
+  for (const [index, { line, fill, weight }] of lines.entries())
+    appendSvg(file, "text", {
+      ...font,
+      "font-weight": weight,
+      fill,
+      x: margin,
+      y: margin + 12 + 18 * index,
+    }).append(line);
   file.append(...[...selectAll("#diagonal"), svg].map(copyWithStyles));
   setAttributes(file.lastElementChild!, { x: margin, y: top, overflow: "visible" });
   return new XMLSerializer().serializeToString(file);

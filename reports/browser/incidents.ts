@@ -35,7 +35,7 @@ export function mountIncidents(root: ParentNode, mountCharts: (root: ParentNode)
       ?.split(" ")
       .map((part) => initialParts[Number(part)] ?? readData<string>(`part-${part}`, section));
     // The parts are this page's own escaped markup.
-    stage.innerHTML = (parts ?? initialParts).join("");
+    stage.innerHTML = (parts ?? initialParts).map((part) => `<div>${part}</div>`).join("");
     // The first animation was copied after its player had started.
     stage.querySelector(".film")?.classList.remove("film-plays");
     nameFileInCommands(stage);

@@ -97,13 +97,4 @@ export function enablePanels(): void {
     const isOpen = panels.some((panel) => !panel.open);
     for (const panel of panels) setOpen(panel, isOpen);
   });
-
-  let openedForPrinting: HTMLDetailsElement[] = [];
-  addEventListener("beforeprint", () => {
-    openedForPrinting = listVisiblePanels().filter((panel) => !panel.open);
-    for (const panel of openedForPrinting) openPanel(panel);
-  });
-  addEventListener("afterprint", () => {
-    for (const panel of openedForPrinting) panel.open = false;
-  });
 }

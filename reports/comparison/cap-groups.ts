@@ -37,11 +37,23 @@ function findGroup(system: ComparedSystem): string {
   )![0];
 }
 
-/** @param scorecard has one row for each system, and is returned unchanged if none was partitioned */
-export function groupByCap(scorecard: Scorecard, systems: readonly ComparedSystem[]): Scorecard {
-  if (!systems.some(wasPartitioned)) return scorecard;
+/**
+ * @param scorecard has one row for each system, and gets no groups if none was partitioned
+ * @param getName replaces the names of the rows
+ */
+export function groupByCap(
+  scorecard: Scorecard,
+  systems: readonly ComparedSystem[],
+  getName?: (system: ComparedSystem) => string,
+): Scorecard {
+  const isGrouped = systems.some(wasPartitioned);
+  if (!isGrouped && !getName) return scorecard;
   // The group's heading replaces the label in a row's name.
-  const rows = scorecard.rows.map((row, index) => ({ ...row, name: systems[index]!.name }));
+  const rows = scorecard.rows.map((row, index) => ({
+    ...row,
+    name: getName?.(systems[index]!) ?? systems[index]!.name,
+  }));
+  if (!isGrouped) return { ...scorecard, rows };
   const order = groups.map(([name]) => name);
   return { ...scorecard, rows: groupRows(rows, (index) => findGroup(systems[index]!), order) };
 }

@@ -1,7 +1,6 @@
 /** Renders a page that compares several databases under the same requests and faults. */
 
 import { comparedMetrics, getMetricLabel } from "../../properties/metrics/metric-labels.ts";
-import { formatComparisonSetup } from "../../properties/outcome/setup-line.ts";
 import { describeUnchecked } from "../../properties/outcome/unchecked-expectations.ts";
 import type { ComparedSystem, Comparison } from "../../properties/results/comparison-result.ts";
 import { withStandardNames } from "../../properties/results/metric-aliases.ts";
@@ -11,17 +10,15 @@ import { countOf, lengthText } from "../../sim/parts/text/number-text.ts";
 import { renderCollapsedPanel } from "../layout/collapsed-panel.ts";
 import { type PageOptions, renderChartPage } from "../layout/html-page.ts";
 import { renderInputsPanel } from "../layout/inputs-panel.ts";
-import { renderPageHeader } from "../layout/page-header.ts";
+import { renderSummary } from "../layout/result-summary.ts";
+import { renderScorecard } from "../layout/scorecard-table.ts";
 import { type HtmlColumn, renderHtmlTable } from "../layout/table.ts";
 import { renderVerdictBadge } from "../layout/verdict-badge.ts";
 import { renderCaseSwitcher } from "../panels/case-switcher.ts";
-import { renderPanel } from "../panels/figure.ts";
 import { renderRawResults } from "../panels/raw-results.ts";
-import { renderScorecard } from "../panels/scorecard-table.ts";
 import { type Markup, type MarkupPart, markup } from "../text/escape.ts";
 import { renderChart } from "../viewer/figure.ts";
 import { buildAvailabilityChart } from "./availability-chart.ts";
-import { groupByCap } from "./cap-groups.ts";
 import {
   checkResultLegend,
   findCheck,
@@ -31,18 +28,12 @@ import {
   isPromised,
   listCheckNames,
 } from "./check-names.ts";
-import {
-  describeEvents,
-  describeExpectations,
-  describeInapplicableFaults,
-  describeSetup,
-  listFurtherViolations,
-  listViolatedChecks,
-} from "./column-text.ts";
+import { describeEvents, describeSetup, listViolatedChecks } from "./column-text.ts";
+import { explainVerdict } from "./expectation-text.ts";
 import { summarizeComparison } from "./findings.ts";
+import { createComparisonLayout } from "./layout.ts";
 import { formatSystemMetric } from "./metric-text.ts";
 import { describeComparedOperation } from "./operation-text.ts";
-import { createScorecard } from "./scorecard.ts";
 
 /**
  * Renders the comparison as an HTML page.
@@ -55,39 +46,41 @@ export function renderComparison(
   options?: PageOptions & { readonly inputs?: RecordedInputs },
 ): string {
   validateOptions("renderComparison", options ?? {}, { navigation: true, inputs: true });
+  const layout = createComparisonLayout(comparison, { isPage: true });
   return renderChartPage(
     comparison.question || comparison.scenario,
-    markup`${renderBanner(comparison)}<article class="case" id="case-1">${renderAvailabilityPanel(comparison)}${renderReplay(comparison, replay)}
-<section id="details">${renderCaseSwitcher()}${renderFindings(comparison)}${renderMetrics(comparison)}${renderSetups(comparison)}${renderViolations(comparison)}${renderInputsPanel(options?.inputs)}${renderRawResults(comparison)}</section></article>${renderFooter(comparison)}`,
+    markup`${renderOpening(comparison, layout)}<article class="case" id="case-1">${renderReplay(comparison, replay)}
+<section id="details">${renderCaseSwitcher()}${renderOtherColumns(layout)}${renderAvailabilityPanel(comparison)}${renderFindings(comparison)}${renderMetrics(comparison)}${renderSetups(comparison)}${renderViolations(comparison)}${renderInputsPanel(options?.inputs)}${renderRawResults(comparison)}</section></article>${renderFooter(comparison)}`,
     options,
   ).markup;
 }
 
-function renderBanner(comparison: Comparison): Markup {
+function renderOpening(comparison: Comparison, { layout, table, verdict }: PageLayout): Markup {
   const { scenario, seed, question, systems } = comparison;
-  const expectations = systems.flatMap((system) =>
-    [
-      ...listFurtherViolations(system),
-      ...describeExpectations(system.expectations?.filter(({ verdict }) => verdict !== "holds")),
-    ].map((text) => markup`<p class="small"><b>${system.name}</b> ${text}.</p>`),
-  );
-  const scorecard = createScorecard(comparison);
-  const { headline: label, rows } = scorecard;
-  const unchecked = describeUnchecked(comparison.unchecked).trim();
-  const tones = rows.flatMap(({ cells }) => cells.map((cell) => cell?.tone));
+  const tones = table.rows.flatMap(({ cells }) => cells.map((cell) => cell?.tone));
   const tone = (["bad", "degraded", "good"] as const).find((each) => tones.includes(each));
-  const header = renderPageHeader({
-    command: "compare",
-    subject: `${scenario}, seed ${seed}`,
-    question: question || scenario,
-    setup: formatComparisonSetup(comparison),
-    answer: { tone: tone ?? "unknown", label },
-  });
-  return markup`<div id="scorecard">${header}${renderScorecard(groupByCap(scorecard, systems))}${expectations}${unchecked && markup`<p class="small">${unchecked}</p>`}</div>`;
+  // The rows and notes say which check decided a broken verdict.
+  const details = [
+    verdict === "unknown" && `Inconclusive: ${explainVerdict(systems, verdict)}`,
+    describeUnchecked(comparison.unchecked).trim(),
+  ];
+  return renderSummary(
+    { command: "compare", subject: `${scenario}, seed ${seed}`, question: question || scenario },
+    { layout, answer: { tone: tone ?? "unknown", label: layout.answer, verdict, details } },
+  );
 }
 
+type PageLayout = ReturnType<typeof createComparisonLayout>;
+
+const renderOtherColumns = ({ omitted }: PageLayout) =>
+  omitted.map((table) =>
+    renderCollapsedPanel("columns", "More columns", "What else did the clients see?", [
+      renderScorecard(table),
+    ]),
+  );
+
 function renderReplay(comparison: Comparison, replay: string): Markup {
-  const { tool, version, seed, requests, notes = [] } = comparison;
+  const { tool, version, seed, requests } = comparison;
   const facts: readonly (readonly [string, MarkupPart])[] = [
     ["seed", String(seed)],
     [
@@ -97,8 +90,7 @@ function renderReplay(comparison: Comparison, replay: string): Markup {
     ["request hash", requests.hash],
     ["version", `${tool} ${version}`],
   ];
-  return markup`${notes.map((note) => markup`<p class="small soft note">${asSentence(note)}</p>`)}
-<p class="replay source"><code id="replay">${replay}</code><button type="button" data-copy="replay" hidden>Copy</button></p>
+  return markup`<p class="replay source"><code id="replay">${replay}</code><button type="button" data-copy="replay" hidden>Copy</button></p>
 <dl class="facts source">${facts.map(([name, value]) => value !== undefined && markup`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>
 `;
 }
@@ -111,7 +103,7 @@ const renderFindings = (comparison: Comparison): Markup =>
 function renderAvailabilityPanel(comparison: Comparison): Markup {
   const chart = buildAvailabilityChart(comparison);
   const caption = `Each column shows the requests sent in ${lengthText(comparison.window)}, including their retries, which may succeed after a fault has ended. A gap means that none was sent.`;
-  return renderPanel("course-panel", "Side by side", chart.title, [
+  return renderCollapsedPanel("course-panel", "Timelines", chart.title, [
     renderChart(chart, undefined, { isStatic: true, caption }),
   ]);
 }
@@ -218,8 +210,8 @@ function renderViolations({ systems }: Comparison): Markup | undefined {
   );
 }
 
-const renderFooter = ({ deadline, systems, requests, differsByCase }: Comparison): Markup =>
-  markup`<footer>${asSentence(describeInapplicableFaults(systems))}${!differsByCase && `All databases received the same ${requests.differBySystem ? "workload" : "requests at the same times"}, each through its own driver, under the same faults. `}The chart counts the requests that were served within ${lengthText(deadline * 1_000)}, including retries. A dash means that the metric does not apply to that database. Times are simulated, and the same version, scenario and seed reproduce this page byte for byte.</footer>
+const renderFooter = ({ deadline, requests, differsByCase }: Comparison): Markup =>
+  markup`<footer>${!differsByCase && `All databases received the same ${requests.differBySystem ? "workload" : "requests at the same times"}, each through its own driver, under the same faults. `}The strips count the requests that were served within ${lengthText(deadline * 1_000)}, including retries. A dash means that the metric does not apply to that database. Times are simulated, and the same version, scenario and seed reproduce this page byte for byte.</footer>
 `;
 
 const asSentence = (sentence: string | undefined): string =>

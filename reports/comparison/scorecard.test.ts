@@ -6,7 +6,7 @@ import type {
   ComparedSystem,
   Comparison,
 } from "../../properties/results/comparison-result.ts";
-import { renderScorecard } from "../panels/scorecard-table.ts";
+import { renderScorecard } from "../layout/scorecard-table.ts";
 import { createScorecard } from "./scorecard.ts";
 
 const survives: ComparedCheck = {

@@ -196,7 +196,7 @@ function listSacrifices(result: MeasuredCase): readonly (string | undefined)[] {
 /** Longer lists of settings are left to the page's Setup panel. */
 const maxSettingsLength = 30;
 
-function describeLevels({ name, setup }: ComparedSystem): string | undefined {
+export function describeLevels({ name, setup }: ComparedSystem): string | undefined {
   const { writes, reads, writeSetting = "writes" } = { ...setup, ...setup?.standard };
   if (writes === undefined) return reads === undefined ? name.split(/:(.*)/s)[1] : `${reads} reads`;
   if (reads === undefined) return `${writeSetting}=${writes}`;

@@ -1,17 +1,19 @@
-import { type OutcomeTone, toneColors } from "../../properties/outcome/outcome.ts";
+import { type OutcomeTone, toneSymbols } from "../../properties/outcome/outcome.ts";
+import type { Verdict } from "../../properties/results/verdict.ts";
 import { type Markup, type MarkupPart, markup } from "../text/escape.ts";
-import { renderOutcomeBadge } from "./verdict-badge.ts";
 
 export interface PageAnswer {
   readonly tone: OutcomeTone;
   readonly label: string;
+  /** Only "broken" makes the headline red. */
+  readonly verdict?: Verdict | undefined;
   /** Follows the label on its line. */
   readonly suffix?: MarkupPart;
   /** One paragraph each. Empty ones are left out. */
   readonly details?: readonly MarkupPart[];
 }
 
-interface PageHeader {
+export interface PageHeader {
   /** The command or feature that wrote the page. It also marks the file as generated. */
   readonly command: string;
   /** The input of the command, such as a scenario and its seed. */
@@ -41,5 +43,7 @@ ${setup && markup`<p class="simulated">Simulated: ${setup}</p>`}${notice}${answe
 `;
 }
 
-export const renderAnswer = ({ tone, label, suffix, details = [] }: PageAnswer): Markup =>
-  markup`<div class="result ${toneColors[tone]}"><p class="finding${label.length > 70 && " long"}">${renderOutcomeBadge(tone, label)}${suffix}</p>${details.map((text) => text && markup`<p class="answer">${text}</p>`)}</div>`;
+export function renderAnswer({ tone, label, verdict, suffix, details = [] }: PageAnswer): Markup {
+  const symbol = toneSymbols[verdict === "broken" ? "bad" : tone];
+  return markup`<div class="result${verdict === "broken" && " broken"}"><p class="finding"><b class="outcome"><span aria-hidden="true">${symbol}</span> ${label}</b>${suffix}</p>${details.map((text) => text && markup`<p class="answer">${text}</p>`)}</div>`;
+}

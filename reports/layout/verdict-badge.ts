@@ -1,13 +1,12 @@
 import { type OutcomeTone, toneColors, toneSymbols } from "../../properties/outcome/outcome.ts";
 import type { Verdict } from "../../properties/results/verdict.ts";
+import { verdictSymbols } from "../summary/layout.ts";
 import { type Markup, markup } from "../text/escape.ts";
 
-const glyphs: Readonly<Record<Verdict, string>> = { holds: "✔", unknown: "?", broken: "✖" };
-
 export const renderVerdictBadge = (verdict: Verdict, word: string = verdict): Markup =>
-  markup`<span class="badge ${verdict}"><span aria-hidden="true">${glyphs[verdict]}</span>${word}</span>`;
+  markup`<span class="badge ${verdict}"><span aria-hidden="true">${verdictSymbols[verdict]}</span>${word}</span>`;
 
-export const getVerdictGlyph = (verdict: Verdict): string => glyphs[verdict];
+export const getVerdictGlyph = (verdict: Verdict): string => verdictSymbols[verdict];
 
 export const capitalizeFirst = (text: string): string =>
   text.charAt(0).toUpperCase() + text.slice(1);

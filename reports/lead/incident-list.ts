@@ -17,6 +17,8 @@ export interface IncidentEntry {
   readonly isSelected: boolean;
 }
 
+const visibleRows = 3;
+
 export function renderIncidentList(
   run: RunResult,
   entries: readonly IncidentEntry[],
@@ -27,8 +29,6 @@ export function renderIncidentList(
   const headline =
     describeOutcome(run).cause && findHeadlineIncident(run)?.incident.cause.mechanism;
   const rows = entries.map((entry) => renderEntry(run, entry, headline));
-  // Several cases also have a scorecard above the picture.
-  const visibleRows = run.cases.length > 1 ? 2 : 3;
   const others = rows.length > visibleRows + 1 ? rows.splice(visibleRows) : [];
   return markup`<h2 class="eyebrow">${countOf(entries.length + omitted, "incident")}</h2><ul class="incident-list">${rows}</ul>${others.length > 0 && markup`<details><summary>${countOf(others.length + omitted, "more incident")}</summary><ul class="incident-list">${others}</ul>${omitted > 0 && markup`<p>The <a href="#raw">raw results</a> list ${countOf(omitted, "further incident")}.</p>`}</details>`}`;
 }

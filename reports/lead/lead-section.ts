@@ -10,6 +10,7 @@ import type { RecordedInputs } from "../../properties/results/run-inputs.ts";
 import type { RunResult } from "../../properties/results/run-result.ts";
 import { animationScript, renderAnimation } from "../animation/animation-section.ts";
 import { formatReportCommand } from "../layout/inputs-panel.ts";
+import { renderFields } from "../layout/result-summary.ts";
 import type { Markup } from "../text/escape.ts";
 import { markup } from "../text/escape.ts";
 import type { CaseView } from "../viewer/case-view.ts";
@@ -19,7 +20,6 @@ import { renderVersionsLead } from "./conflicts/versions-lead.ts";
 import { renderIncidentList } from "./incident-list.ts";
 import { renderLagLead } from "./lag-lead.ts";
 import type { LeadInput, LeadRenderer } from "./lead-picture.ts";
-import { renderMetricsLead } from "./metrics-lead.ts";
 import {
   listIncidentPictures,
   listOverviewPictures,
@@ -39,7 +39,6 @@ export const pictureRenderers: Record<Exclude<Picture, "animation">, LeadRendere
   lag: renderLagLead,
   transactions: renderTransactionsLead,
   versions: renderVersionsLead,
-  metrics: renderMetricsLead,
   loss: renderLossLead,
   throttling: renderThrottlingLead,
 };
@@ -82,7 +81,7 @@ export function renderLeadSection(
   const isComparison = new Set(result.cases.map(({ system }) => system)).size === cases.length;
   const showsAll = (isFile || isComparison) && selected.length > 1;
   const input = { result, cases, leadCases: showsAll ? ordered : selected };
-  const drawFirst = createPartRenderer(input, selected);
+  const drawFirst = createPartRenderer(input);
   const { overview, initial: opening } = drawOpening(input, headline?.incident, drawFirst);
   const first = overview ?? opening[0];
   if (first === undefined) return undefined;
@@ -113,7 +112,8 @@ export function renderLeadSection(
     ({ content, view }, number) =>
       number >= initial.length && renderData(`part-${number}`, content.markup, view.recording),
   );
-  const content = markup`${overview && markup`<div id="lead">${overview.content}</div>`}<div id="incidents">${list}<div class="stage"${!overview && markup` id="lead"`}>${initial.map((part) => markup`<div>${part.content}</div>`)}</div>${stored}</div>${parts.some(isAnimation) && animationScript}
+  const incidents = markup`<div id="incidents"><div class="stage">${initial.map((part) => markup`<div>${part.content}</div>`)}</div>${list && markup`<div class="incident-choices">${list}</div>`}${stored}</div>`;
+  const content = markup`<div id="lead">${overview?.content ?? incidents}</div>${overview && incidents}${parts.some(isAnimation) && animationScript}
 `;
   return {
     picture: first.picture,
@@ -175,7 +175,7 @@ function drawOpening(
 }
 
 /** Returns a function that draws the first picture that has data. Each part is drawn only once. */
-function createPartRenderer(input: LeadInput, emphasized: readonly CaseView[]) {
+function createPartRenderer(input: LeadInput) {
   const { result, cases } = input;
   const stills = new Map<string, Part | undefined>();
   const animations = new Map<Animation, Part>();
@@ -212,8 +212,7 @@ function createPartRenderer(input: LeadInput, emphasized: readonly CaseView[]) {
       lag?.name,
     ]);
     if (!stills.has(key)) {
-      // The metrics picture always has every case, and emphasizes the lead cases.
-      const leadCases = picture === "metrics" ? emphasized : isStatic ? input.leadCases : [view];
+      const leadCases = isStatic ? input.leadCases : [view];
       const content = pictureRenderers[picture]({ ...input, leadCases, incident, isStatic });
       stills.set(key, content && { picture, content, view });
     }
@@ -231,9 +230,6 @@ function renderFindingList({ result, cases, leadCases }: LeadInput): Markup {
   return markup`${leadCases.map(({ recording: { result: caseResult } }) => {
     const rows = findEarlyStop(caseResult) ? [] : listFindingRows(caseResult);
     if (rows.length === 0) return undefined;
-    const entries = rows.map(
-      ([name, text]) => markup`${name !== "" && markup`<dt>${name}</dt>`}<dd>${text}</dd>`,
-    );
-    return markup`<div class="findings">${cases.length > 1 && markup`<p><b>${getCaseLabel(result, caseResult)}</b></p>`}<dl>${entries}</dl></div>`;
+    return markup`<div class="findings">${cases.length > 1 && markup`<p><b>${getCaseLabel(result, caseResult)}</b></p>`}${renderFields(rows)}</div>`;
   })}`;
 }

@@ -11,7 +11,8 @@ const regionLosses: readonly (LossKind | undefined)[] = [
   "conditional-conflicts",
 ];
 
-export type Picture = LeadPicture | "loss";
+/** A scenario that asks for "metrics" gets the bars in its table of cases. */
+export type Picture = Exclude<LeadPicture, "metrics"> | "loss";
 
 const picturesByKind: Readonly<Record<IncidentKind, readonly Picture[]>> = {
   loss: ["loss", "transactions", "versions", "partition"],
@@ -54,7 +55,8 @@ export function listRequestedPictures(
   );
   // A user's table asks for the throttling picture only because that is its usual subject.
   const isOverridden = isUnexpected || (incident && findHeadlineAnswer(run));
-  return run.lead?.picture && !isOverridden ? [run.lead.picture] : [];
+  const { picture } = run.lead ?? {};
+  return picture && picture !== "metrics" && !isOverridden ? [picture] : [];
 }
 
 /** Without an incident, the picture shows what the run exercised. */
@@ -67,7 +69,6 @@ export function listOverviewPictures(run: RunResult, main: CaseRecording): reado
     operations.some(({ siblings = [] }) => siblings.length > 1) && "versions",
     operations.some(({ kind }) => kind === "transaction") && "transactions",
     indexes !== undefined && "lag",
-    run.cases.length > 1 && "metrics",
   ];
-  return [...candidates.filter((each) => each !== false), "animation", "availability", "metrics"];
+  return [...candidates.filter((each) => each !== false), "animation", "availability"];
 }

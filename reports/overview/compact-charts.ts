@@ -70,7 +70,7 @@ function buildRequestCharts(
     };
     const rows = chart.rows.map((row) =>
       row.kind === "outcomes"
-        ? binRequests(row, view.allRequests, listBinEdges(row, chart, binCount))
+        ? binRequests(row, view.allRequests, listBinEdges(row, chart, binCount), chart.bands)
         : row,
     );
     return { ...chart, rows };

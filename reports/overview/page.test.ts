@@ -87,7 +87,7 @@ testRule(
     [[lesson, lesson], topline, /seed 7Every case behaved/],
     [[{}, { seed: 8, verdict: "broken" }], topline, /seeds 7, 8$/],
     [[{ verdict: "broken" }], /<header.*?class="result (\w+)/gs, "broken"],
-    [[{ verdict: "unknown" }], /<header.*?class="result (\w+)/gs, "unknown"],
+    [[{ verdict: "unknown" }], /<header.*?class="result">(.*?)<\/b>/gs, /Verdict: unknown/],
     [[{}, { verdict: "broken" }], /<li>(.*?)<\/li>/g, /^demo \| demo .*broken$/],
     [[{}, {}], /"(#?scenario-\d)"/g, "#scenario-1 | #scenario-2 | scenario-1 | scenario-2"],
   ],

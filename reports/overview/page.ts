@@ -17,11 +17,12 @@ import { patternSheet } from "../drawing/patterns.ts";
 import { renderPlainPage } from "../layout/html-page.ts";
 import { toDataUrl } from "../layout/inputs-panel.ts";
 import { renderAnswer, renderPageHeader } from "../layout/page-header.ts";
+import { renderScorecard } from "../layout/scorecard-table.ts";
 import { renderVerdictBadge } from "../layout/verdict-badge.ts";
 import { renderAnnouncements, renderWarnings } from "../panels/announcements.ts";
 import { describeRunAnswer } from "../panels/banner.ts";
-import { renderScorecard } from "../panels/scorecard-table.ts";
 import { embedFragment } from "../site/excerpts.ts";
+import { addBars } from "../summary/bars.ts";
 import { type Markup, markup, trusted } from "../text/escape.ts";
 import { clusterStyle } from "./cluster.ts";
 import { chartGap, type OverviewPicture } from "./picture.ts";
@@ -89,6 +90,7 @@ export function renderOverview(
             answer: {
               tone: verdict === "broken" ? "bad" : "unknown",
               label: `Verdict: ${verdict}`,
+              verdict,
               details: [[ifChanged("Before your changes: "), sentence]],
             },
           }),
@@ -105,7 +107,9 @@ export function renderOverview(
 /** A rerun replaces the element with `data-part`. */
 export function renderSection(run: OverviewRun, id: string, metrics?: readonly string[]): Markup {
   const { result, picture, report, file, isFileOriginal, playground, source } = run;
-  const scorecard = createBriefScorecard(result, metrics);
+  const brief = createBriefScorecard(result, metrics);
+  const hasBars = result.lead?.picture === "metrics" && result.cases.length > 1;
+  const scorecard = hasBars ? addBars(brief, result) : { ...brief, isTinted: true };
   const rows = scorecard.rows.map(({ link = "", ...row }) => ({
     ...row,
     cells: row.cells.map((cell) => cell && shortenCell(cell)),

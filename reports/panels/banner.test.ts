@@ -5,14 +5,14 @@ import { parseScenario } from "../../scenarios/scenario-file/scenario-file.ts";
 import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";
 import { renderReport } from "../page.ts";
 import { sampleDrift, sampleNothing } from "../test/sample/recording.ts";
-import { renderBanner, renderReplay } from "./banner.ts";
+import { renderReplay, renderRunSummary } from "./banner.ts";
 
 const recording = sampleDrift("broken");
 
 test("a case's name is text in the headline", (t) => {
   const cases = recording.result.cases.map((each) => ({ ...each, name: "<i>x</i>" }));
-  const { markup } = renderBanner({ ...recording.result, cases }, []);
-  t.true(markup.includes("in the case “&lt;i&gt;x&lt;/i&gt;”"));
+  const { markup } = renderRunSummary({ ...recording.result, cases }, []);
+  t.true(markup.includes("(case: &lt;i&gt;x&lt;/i&gt;)"));
 });
 
 test("shrinking is not suggested for an unmet bound on a metric", async (t) => {
@@ -44,7 +44,7 @@ test("the headline of a long question leaves room for the picture [needs chromiu
   const text = { question: fill(150), explanation: fill(300) };
   const report = renderReport({ ...recording, result: { ...recording.result, ...text } });
   const { page } = await openPage(t, await openBrowser(t), report);
-  const { y, height } = (await page.locator("main > header").boundingBox())!;
+  const { y, height } = (await page.locator("#summary > header").boundingBox())!;
   t.true(y + height <= 286, `the headline ends at ${y + height} px`);
   await page.setViewportSize({ width: 390, height: 800 });
   t.is(await page.evaluate("document.documentElement.scrollWidth"), 390);

@@ -1,4 +1,3 @@
-import { hasInjectedBug } from "../../properties/facts/violated-checks.ts";
 import { describeVerdict, explainVerdict } from "../../properties/outcome/expectations.ts";
 import { findHeadlineIncident } from "../../properties/outcome/incidents.ts";
 import {
@@ -7,7 +6,7 @@ import {
   nameCapacityAnswer,
   opensWithCapacity,
 } from "../../properties/outcome/outcome.ts";
-import { formatRunSetup } from "../../properties/outcome/setup-line.ts";
+import { describeLesson } from "../../properties/outcome/run-summary.ts";
 import { describeUncheckedInRun } from "../../properties/outcome/unchecked-expectations.ts";
 import { listAuthoredNotes } from "../../properties/results/authored-notes.ts";
 import { getExplanation } from "../../properties/results/capacity-result.ts";
@@ -16,65 +15,82 @@ import type { RecordedInputs } from "../../properties/results/run-inputs.ts";
 import type { RunResult } from "../../properties/results/run-result.ts";
 import { countText, instantText, lengthText } from "../../sim/parts/text/number-text.ts";
 import { formatReportCommand } from "../layout/inputs-panel.ts";
-import { type PageAnswer, renderPageHeader } from "../layout/page-header.ts";
+import type { PageAnswer } from "../layout/page-header.ts";
+import { type ResultSummary, renderSummary } from "../layout/result-summary.ts";
 import { capitalizeFirst } from "../layout/verdict-badge.ts";
+import { listRunExpectations } from "../summary/run-expectations.ts";
+import { createRunLayout } from "../summary/run-layout.ts";
 import { type Markup, type MarkupPart, markup } from "../text/escape.ts";
 import { timeId } from "../text/links.ts";
 import type { CaseView } from "../viewer/case-view.ts";
 import { renderAnnouncements } from "./announcements.ts";
 
-/** Renders the scenario's question, the outcome for the application, and the result of the checks. */
-export function renderBanner(result: RunResult, cases: readonly CaseView[]): Markup {
-  const { verdict } = result;
-  const mainCase = cases[selectLeadCases(result)[0] ?? 0];
-  const link = renderViolationLink(cases, mainCase);
-  const note = markup`${describeVerdict(result)}${link && markup` · ${link}`}`;
-  return renderPageHeader({
+/** Renders the scenario's question, the answer, and the tables and notes of the terminal. */
+export function renderRunSummary(
+  result: RunResult,
+  cases: readonly CaseView[],
+  inputs?: RecordedInputs,
+): Markup {
+  const header = {
     command: "run",
     subject: `${result.scenario}, seed ${result.seed}`,
     question: result.question || result.scenario,
-    setup: formatRunSetup(result),
-    link: verdict === "holds" && link,
-    notice: isAnnouncedInBanner(result) && renderAnnouncements(result),
-    answer: describeRunAnswer(result, note),
-  });
+    link: renderViolationLink(cases, cases[selectLeadCases(result)[0] ?? 0]),
+    notice: renderAnnouncements(result),
+  };
+  return renderSummary(header, summarizeRun(result, inputs));
 }
 
-/** @param note shown if the scenario did not expect the outcome */
-export function describeRunAnswer(
-  result: RunResult,
-  note: Markup | string = describeVerdict(result),
-): PageAnswer {
+export function summarizeRun(result: RunResult, inputs?: RecordedInputs): ResultSummary {
+  const showsPrice =
+    result.figures?.includes("onDemandCostPerMillion") === true ||
+    (!result.capacity && result.changes?.some(({ name }) => name === "custom workload") === true);
+  const tables = [inputs?.tableLines ?? []];
+  const layout = createRunLayout(result, { isPage: true, showsPrice, tables });
+  return { layout, answer: describeRunAnswer(result, true) };
+}
+
+/** @param hasTables the checks that failed follow the answer */
+export function describeRunAnswer(result: RunResult, hasTables = false): PageAnswer {
   const { verdict } = result;
   const outcome = describeOutcome(result);
   const { label, tone, cause: problemCause, detail, caseLabel } = outcome;
+  const [lesson, ...reasons] = describeLesson(result) ?? [];
+  if (lesson) {
+    // The answer of a topic follows its controls, and so has the figures that matter.
+    const isStated = result.controls !== undefined || lesson.includes(label);
+    const details = [!isStated && `${label}.`, ...reasons, explainVerdict(result)];
+    return { tone, label: lesson, details };
+  }
   const capacity = opensWithCapacity(result) ? result.capacity : undefined;
-  const explanation = capacity ? getExplanation(capacity) : result.explanation;
   const suffix = [
     problemCause !== undefined && markup` <span class="soft">(${problemCause})</span>`,
-    detail !== undefined && markup` <b class="also">${formatDetail(outcome)}</b>`,
-    caseLabel !== undefined && markup` <span class="soft">in the case “${caseLabel}”</span>`,
+    detail !== undefined && `; ${formatDetail(outcome)}`,
+    caseLabel !== undefined && markup` <span class="soft">(case: ${caseLabel})</span>`,
   ];
+  const unchecked = describeUncheckedInRun(result.cases);
+  // The rows of the expectations replace the sentence that lists them.
+  const hasRows = hasTables && listRunExpectations(result, true).length > 0;
+  const checks = {
+    holds: () =>
+      capacity
+        ? unchecked
+        : explainVerdict(hasRows ? { ...result, checkSummary: unchecked } : result),
+    // The tables say which checks failed, but not which ones were skipped or cannot last.
+    broken: () => (hasTables ? unchecked : `${describeVerdict(result)}: ${result.sentence}`),
+    unknown: () => `${describeVerdict(result)}: ${result.sentence}`,
+  }
+    [verdict]()
+    .trim();
   const details = [
-    verdict !== "holds" && markup`<b class="unexpected ${verdict}">${note}</b>`,
-    explanation,
-    ...listAuthoredNotes(result),
-    capacity && verdict === "holds"
-      ? describeUncheckedInRun(result.cases).trim() || undefined
-      : explainVerdict(result),
-    result.capacity?.caseName !== undefined &&
+    capacity ? getExplanation(capacity) : result.explanation,
+    ...(hasTables ? [] : listAuthoredNotes(result)),
+    checks,
+    !capacity &&
+      result.capacity &&
       `${capitalizeFirst(nameCapacityAnswer(result))}: ${result.capacity.sentence}`,
   ];
-  return { tone, label, suffix, details };
-}
-
-/**
- * True if the run has changes, or its main case has an injected bug. The summary announces the bugs
- * of other cases.
- */
-export function isAnnouncedInBanner(result: RunResult): boolean {
-  const mainCase = result.cases[selectLeadCases(result)[0] ?? 0];
-  return (result.changes ?? []).length > 0 || (mainCase !== undefined && hasInjectedBug(mainCase));
+  return { tone, label, verdict, suffix, details };
 }
 
 /** Renders the command that reproduces the run and, after a failure, commands to debug it. */

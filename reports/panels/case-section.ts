@@ -17,7 +17,6 @@ import type { SeriesRow } from "../viewer/chart.ts";
 import { buildFaultBands, renderChart } from "../viewer/figure.ts";
 import { chooseScaleMax, seriesLooks, thinSamples } from "../viewer/series.ts";
 import { hasAdmission, renderAdmissionPanel } from "./admission-panel.ts";
-import { renderWarnings } from "./announcements.ts";
 import { renderCheckTable } from "./check-table.ts";
 import { renderConfiguration } from "./configuration.ts";
 import { renderEvidenceList } from "./evidence-list.ts";
@@ -43,7 +42,7 @@ export function renderCaseSection(
   ];
   // A single case needs no heading, because the page's headline covers it.
   return markup`<article class="case" id="case-${view.number}">
-${run.cases.length > 1 ? renderCaseHeading(run, result) : renderWarnings([result])}${panels}</article>
+${run.cases.length > 1 && renderCaseHeading(run, result)}${panels}</article>
 `;
 }
 

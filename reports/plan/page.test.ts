@@ -51,12 +51,12 @@ test("the page uses CloudWatch's names, and has no check mark beside throttling"
   );
   t.notRegex(page, /✔|●|NaN|undefined/);
   const tolerated = renderWithoutScript(plan, { command, targets: { maxThrottled: 1 } });
-  t.regex(tolerated, /▲<\/span>Yes/);
+  t.regex(tolerated, /▲<\/span> Yes/);
   t.notRegex(tolerated, /✔|●/);
   const served = renderWithoutScript(planCapacity({ load: { rate: "10/s", length: "1min" } }), {
     command,
   });
-  t.regex(served, /●<\/span>Yes/);
+  t.regex(served, /●<\/span> Yes/);
   t.notRegex(served, /Provisioned\w+CapacityUnits/);
 });
 

@@ -25,7 +25,12 @@ export function renderFailurePage(view: FailureView): string {
   const { tool, seed, message, replay, warnings, output } = view;
   const question = "Does the program pass under faults?";
   const label = `The program failed on seed ${seed}`;
-  const answer = { tone: "bad", label, details: [markup`<code>${message}</code>`] } as const;
+  const answer = {
+    tone: "bad",
+    verdict: "broken",
+    label,
+    details: [markup`<code>${message}</code>`],
+  } as const;
   const content = markup`<style>${trusted(style)}</style>${renderPageHeader({ command: "program", subject: `seed ${seed}`, question, answer })}
 ${warnings.length > 0 && markup`<pre class="announced">${warnings.join("\n")}</pre>`}
 ${renderFaults(view.faults)}

@@ -1,15 +1,17 @@
 /** Extracts what the site's own pages show of a run or a comparison. */
 
 import { describeOutcome } from "../../properties/outcome/outcome.ts";
+import { createRunScorecard } from "../../properties/outcome/run-scorecard.ts";
 import { listAuthoredNotes } from "../../properties/results/authored-notes.ts";
 import type { Comparison } from "../../properties/results/comparison-result.ts";
 import { selectLeadCases } from "../../properties/results/lead.ts";
 import type { RunRecording, RunResult } from "../../properties/results/run-result.ts";
 import { renderAnimation } from "../animation/animation-section.ts";
-import { groupByCap } from "../comparison/cap-groups.ts";
+import { createComparisonLayout } from "../comparison/layout.ts";
 import { createScorecard } from "../comparison/scorecard.ts";
+import { renderScorecard } from "../layout/scorecard-table.ts";
 import { renderLeadSection } from "../lead/lead-section.ts";
-import { renderScorecard } from "../panels/scorecard-table.ts";
+import { addBars } from "../summary/bars.ts";
 import { type Markup, markup, trusted } from "../text/escape.ts";
 import { createCaseView } from "../viewer/case-view.ts";
 import { type ComparisonExcerpt, type RunExcerpt, toFileName } from "./site-model.ts";
@@ -42,12 +44,16 @@ export const createComparisonExcerpt = (
   question: comparison.question,
   headline: createScorecard(comparison).headline,
   replay,
-  scorecard: renderScorecard(groupByCap(createScorecard(comparison), comparison.systems)),
+  scorecard: renderScorecard(createComparisonLayout(comparison, { isPage: true }).table),
 });
 
 function renderPicture(recording: RunRecording, name: string): Markup | undefined {
   const { cases } = recording;
   const result = applyTourLead(recording.result);
+  if (result.lead?.picture === "metrics" && cases.length > 1) {
+    const table = renderScorecard(addBars(createRunScorecard(result), result));
+    return embedFragment(table, `${name}-`, toFileName(name));
+  }
   const views = cases.map((each, index) => createCaseView(each, index + 1, cases.length));
   const lead = renderLeadSection(result, views);
   if (lead?.picture !== "animation")

@@ -1,19 +1,30 @@
-import { createMatrixScorecards } from "../../properties/fault-matrix/matrix-scorecard.ts";
-import type { FaultMatrix, MatrixCell } from "../../properties/fault-matrix/matrix-types.ts";
+import type {
+  FaultMatrix,
+  MatrixCell,
+  MatrixPlan,
+} from "../../properties/fault-matrix/matrix-types.ts";
+import { capitalize } from "../../properties/outcome/findings.ts";
+import { renderDisclosure } from "../layout/collapsed-panel.ts";
 import { renderPlainPage } from "../layout/html-page.ts";
 import { toDataUrl } from "../layout/inputs-panel.ts";
-import { renderPageHeader } from "../layout/page-header.ts";
-import { renderScorecard } from "../panels/scorecard-table.ts";
-import { markup, trusted } from "../text/escape.ts";
+import { renderSummary, toVerdictAnswer } from "../layout/result-summary.ts";
+import { renderScorecard } from "../layout/scorecard-table.ts";
+import { createMatrixLayout, listMatrixExpectations } from "../summary/matrix-layout.ts";
+import { markup } from "../text/escape.ts";
 
-const style =
-  "table.scorecard{table-layout:fixed}.scorecard :is(details,summary){margin:0;padding:0;border:0;color:inherit;list-style:none}.scorecard summary:hover{text-decoration:underline}table.scorecard b{font-weight:500}.scorecard code{display:block;overflow-wrap:anywhere;color:var(--ink)}";
+const legend = [
+  { look: "is-plain", text: "no harm to running clients" },
+  { look: "is-transient", text: "▲ recovers by itself, or is only slow or stale" },
+  { look: "is-degraded", text: "▲ clients are not served until the repair" },
+  { look: "is-bad", text: "✖ lost data, wrong results or a failed check" },
+];
 
-const question = "Which faults does this deployment survive?";
+const defaultQuestion = "Which faults does this deployment survive?";
 
 /** @param embedded the text of each file by its name, if the page is written without the files */
 export function renderMatrixPage(
   matrix: FaultMatrix,
+  plan: MatrixPlan,
   subject: string,
   formatReplay: (cell: MatrixCell) => string,
   embedded?: ReadonlyMap<string, string>,
@@ -26,14 +37,32 @@ export function renderMatrixPage(
   const tables = [...(embedded?.keys() ?? [])]
     .filter((name) => !cellNames.includes(name))
     .map((name) => markup` A scenario file needs ${offer(name, name)} next to it.`);
-  const { main, others } = createMatrixScorecards(matrix, formatReplay);
-  const answer = {
-    ...matrix.outcome,
-    details: [`Verdict: ${matrix.verdict} — ${matrix.sentence}`],
+  const { grid, lines } = createMatrixLayout(matrix, plan, { formatReplay });
+  const full = createMatrixLayout(matrix, plan, { formatReplay, verbose: true }).grid;
+  const { verdict, outcome, sentence } = matrix;
+  const { question = defaultQuestion } = plan;
+  // The fault that broke the verdict need not be the worst one.
+  const answer =
+    verdict === "broken"
+      ? { ...toVerdictAnswer(verdict, capitalize(sentence)), details: [`${outcome.label}.`] }
+      : { ...outcome, verdict, details: [`Verdict: ${verdict} — ${sentence}`] };
+  const summary = {
+    layout: {
+      tables: [
+        { expectations: listMatrixExpectations(matrix, plan) },
+        { ...grid, legend, isTinted: true },
+      ],
+      lines,
+    },
+    answer,
+    linkFile,
   };
+  const details = renderDisclosure("faults", "Every fault", "What did each one do?", [
+    renderScorecard({ ...full, isTinted: true }, linkFile),
+  ]);
   return renderPlainPage(
     question,
-    markup`<style>${trusted(style)}</style>${renderPageHeader({ command: "sweep", subject, question, setup: matrix.setup, answer })}<section><h2>Faults with an effect</h2><p class="small soft">Select a cell for its scenario file and replay command.${tables}</p>${renderScorecard({ ...main, notes: [] }, linkFile)}${main.notes.map((note) => markup`<p class="small">${note}</p>`)}</section>
-<section><details><summary>The other faults</summary>${renderScorecard(others, linkFile)}</details></section>`,
+    markup`${renderSummary({ command: "sweep", subject, question }, summary)}<p class="small soft note">Select a cell for its scenario file and replay command.${tables}</p>
+<section id="details">${details}</section>`,
   ).markup;
 }

@@ -13,7 +13,14 @@ const grid = { lease: ["1", "2", "3"], mode: ["red", hostile] };
 const formatReplay: FormatReplay = ({ values }, seed) =>
   `run 😀 --seed ${seed} ${Object.values(values)}`;
 const render = (study: Study) =>
-  renderStudyPage({ title: hostile, subject: hostile, command: hostile, study, formatReplay });
+  renderStudyPage({
+    verdict: "holds",
+    title: hostile,
+    subject: hostile,
+    command: hostile,
+    study,
+    formatReplay,
+  });
 
 /** The lag is lease × seed seconds. It is a lower bound on seed 5, and missing with a lease of 3. */
 function createStudy(vary: Variation, seeds: number, extraMetrics = 0): Study {
@@ -38,8 +45,8 @@ function createStudy(vary: Variation, seeds: number, extraMetrics = 0): Study {
 test("the table marks lower bounds, and does not show a missing metric as 0", (t) => {
   const rows = render(createStudy({ lease: grid.lease }, 5)).match(/<tr><th scope="row">.*/g)!;
   const [first, , third] = rows.map((row) => row.replace(/(<.*?>|\s)+/g, " ").trim());
-  t.is(first, "lease=1 Median 3 s, worst at least 5 s");
-  t.is(third, "lease=3 –");
+  t.is(first, "1 3 s worst: at least 5 s");
+  t.is(third, "3 – –");
 });
 
 test("a page of 10,000 runs stays under 2 MB, and keeps the extremes", (t) => {
@@ -107,5 +114,5 @@ test("the page is accessible, fits a phone and works without scripts [needs chro
   }
   const { page } = await openPage(t, browser, render(study), { javaScriptEnabled: false });
   t.true((await page.textContent(".result"))!.includes(study.outcome.label));
-  t.is(await page.locator("#study tbody tr:visible").count(), 6);
+  t.is(await page.locator("#summary tbody tr:visible").count(), 6);
 });

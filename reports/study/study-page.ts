@@ -1,10 +1,12 @@
-import { formatStudySetup } from "../../properties/outcome/setup-line.ts";
 import type { FormatReplay, Study } from "../../properties/results/study-result.ts";
+import type { Verdict } from "../../properties/results/verdict.ts";
+import { groupSeedsByCap } from "../comparison/cap-groups.ts";
 import { renderPlainPage } from "../layout/html-page.ts";
-import { renderPageHeader } from "../layout/page-header.ts";
 import { studyScript } from "../layout/page-scripts.generated.ts";
+import { renderSummary } from "../layout/result-summary.ts";
 import { type Markup, markup, trusted } from "../text/escape.ts";
 import { renderStudySection } from "./study-section.ts";
+import { summarizeStudy } from "./study-summary.ts";
 
 export interface StudyView {
   readonly study: Study;
@@ -18,15 +20,21 @@ export function renderStudyWithScript({ study, formatReplay }: StudyView): Marku
 }
 
 /** Renders a study that has no sweep folder. `command` repeats it. */
-export const renderStudyPage = (
+export function renderStudyPage(
   view: StudyView &
     Readonly<Record<"title" | "subject" | "command", string>> & {
+      readonly verdict: Verdict;
+      /** Explains the verdict. */
+      readonly reason?: string;
       readonly notes?: readonly string[];
     },
-): string =>
-  renderPlainPage(
-    view.title,
-    markup`${renderPageHeader({ command: "compare", subject: view.subject, question: view.title, setup: formatStudySetup(view.study), answer: { ...view.study.outcome, details: [view.study.outcome.detail] } })}${renderStudyWithScript(view)}
-<section><h2>This study</h2>${view.notes?.map((note) => markup`<p class="small">${note}</p>`)}<p class="replay source"><code>${view.command}</code></p></section>`,
+): string {
+  const { title, subject, command, study, verdict, reason, notes = [] } = view;
+  const options = { verdict, reason, notes, groupRows: groupSeedsByCap };
+  return renderPlainPage(
+    title,
+    markup`${renderSummary({ command: "compare", subject, question: title }, summarizeStudy(study, options))}${renderStudyWithScript(view)}
+<section><h2>This study</h2><p class="replay source"><code>${command}</code></p></section>`,
     `'${studyScript.digest}'`,
   ).markup;
+}

@@ -32,7 +32,7 @@ button:hover,.button:hover{border-color:var(--faint)}
 section{margin-top:56px}header+section{margin-top:20px}section>h2+.lede{margin:4px 0 20px}.note{margin-top:12px;max-width:72em}
 .find{margin-top:20px;font-size:13px;color:var(--soft)}.find input{font:13px var(--sans);width:20em;max-width:100%;padding:6px 10px;margin:0 8px;color:var(--ink);background:var(--paper);border:1px solid var(--faint);border-radius:4px}
 .lead h2{font-size:17px}.lead .key-list{margin:4px 0 0}.panes{display:flex;gap:12px 32px;margin-top:8px}.pane{flex:1 1 0;min-width:0}@media (min-width:901px){.panes:has(>:nth-child(3)){display:grid;grid-template-columns:1fr 1fr}}.pane svg:not(.key){min-width:0}@media (max-width:900px){.panes{flex-direction:column}.pane{flex:none}}
-.findings{margin:14px 0;font-size:14px}.findings p{margin:0}.findings dl{display:grid;grid-template-columns:max-content minmax(0,1fr);gap:2px 16px;margin:0}.findings dt{grid-column:1;color:var(--soft)}.findings dd{grid-column:2;margin:0;overflow-wrap:anywhere}
+.findings{margin:14px 0;font-size:14px}
 .wide{overflow-x:auto}
 table{border-collapse:collapse;width:100%;font-size:13px;line-height:1.45;font-variant-numeric:tabular-nums}
 caption{text-align:left;color:var(--soft);padding-bottom:6px}
@@ -58,5 +58,5 @@ details:where(:not(.panel)) .wide{max-height:420px;overflow:auto;margin-top:8px}
 footer{margin-top:72px;padding-top:16px;border-top:1px solid var(--hair);font-size:13px;color:var(--soft)}
 [hidden]{display:none!important}
 @media (max-width:900px){.systems tr>:first-child{min-width:132px}main{padding:24px 16px 64px}th{white-space:normal}th,td{padding-right:10px}.checks td:nth-child(2){min-width:170px}.checks td:first-child{min-width:96px}.checks .reason{min-width:150px}svg{font-size:12.5px}}
-@media print{.wide{overflow:visible!important;max-height:none!important}main{max-width:none;padding:0}nav,button,.button,#tip{display:none!important}figure,tr{break-inside:avoid}svg{min-width:0}body{font-size:12px}*{print-color-adjust:exact;-webkit-print-color-adjust:exact}}
+@page{margin:12mm}@media print{.panes{flex-direction:row}.pane{flex:1 1 0}h2,h3{break-after:avoid}.result .outcome{font-size:15px!important}.result p,.simulated{font-size:12px!important}.wide{overflow:visible!important;max-height:none!important}main{max-width:none;padding:0}nav,button,.button,#tip{display:none!important}figure,tr{break-inside:avoid}svg{min-width:0}body{font-size:12px}*{print-color-adjust:exact;-webkit-print-color-adjust:exact}}
 `;

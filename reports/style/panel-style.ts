@@ -2,7 +2,6 @@
 
 export const panelStyle = `
 #details{margin-top:36px}
-#cases .wide:has(tr:nth-child(11)){max-height:260px;overflow-y:auto}#cases thead{position:sticky;top:0;background:var(--paper)}
 .switcher{position:sticky;top:0;z-index:3;display:flex;gap:16px;align-items:center;height:52px;background:var(--paper);border-bottom:2px solid var(--ink)}
 .switcher label{display:flex;gap:8px;align-items:center;min-width:0;font-size:13px;color:var(--soft);white-space:nowrap}
 .switcher select{min-width:0;width:100%;padding:7px 10px;font:600 14px var(--sans);color:var(--ink);background:var(--raised);border:1px solid var(--faint);border-radius:4px;text-overflow:ellipsis;cursor:pointer}
@@ -15,8 +14,7 @@ export const panelStyle = `
 .panel>summary h2{font-size:15px;color:var(--ink)}.panel>summary+*{margin-top:8px}
 .run-panels{margin-top:24px}.run-panels>.eyebrow{margin:0;padding-bottom:6px;border-bottom:1px solid var(--hair)}
 #why{margin-top:24px;padding-inline:16px;border:0;border-left:5px solid var(--failed);border-radius:3px;box-shadow:0 0 0 1px var(--failed-soft)}#why>summary{padding:12px 0;color:var(--ink)}
-#course-panel{margin-top:0}#course-panel>h2{display:inline;margin-right:12px;font-size:17px}#course-panel>.lede{display:inline}#course-panel figure{margin-top:2px}#course-panel figcaption{max-width:none;margin:0}#course-panel .key-list{margin-bottom:0}
 #run{margin-top:36px}#run h2{font-size:17px;margin-bottom:8px}#run .source{margin-top:10px;overflow-wrap:anywhere}#run+footer,.case+footer{margin-top:28px}
 @media (max-width:900px){.panel>summary{grid-template-columns:14px 1fr}.panel>summary span{grid-column:2}.switcher{gap:10px}.switcher:has(label:not([hidden])) h2{position:absolute;clip-path:inset(50%)}}
-@media print{.switcher{position:static}.switcher label{display:none}}
+@media print{.switcher{position:static}.switcher label,.panel:not([open]),#details:not(:has(.panel[open])),#run,footer{display:none}}
 `;

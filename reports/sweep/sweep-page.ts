@@ -4,18 +4,19 @@
  */
 
 import { describeSearchEvidence } from "../../properties/outcome/evidence.ts";
-import { formatStudySetup } from "../../properties/outcome/setup-line.ts";
 import { describeUnchecked } from "../../properties/outcome/unchecked-expectations.ts";
-import { describeAssumedDelay, formatSeedRange } from "../../properties/study/study-wording.ts";
+import { formatSeedRange } from "../../properties/study/study-wording.ts";
 import { countOf, instantText } from "../../sim/parts/text/number-text.ts";
 import { patternSheet } from "../drawing/patterns.ts";
 import { renderDisclosure } from "../layout/collapsed-panel.ts";
 import { renderPlainPage } from "../layout/html-page.ts";
-import { type PageAnswer, renderPageHeader } from "../layout/page-header.ts";
 import { studyScript, sweepScript } from "../layout/page-scripts.generated.ts";
+import { type ResultSummary, renderSummary, toVerdictAnswer } from "../layout/result-summary.ts";
 import { renderVerdictBadge } from "../layout/verdict-badge.ts";
 import { renderEvidenceList } from "../panels/evidence-list.ts";
 import { renderStudyWithScript } from "../study/study-page.ts";
+import { summarizeStudy } from "../study/study-summary.ts";
+import { toNote } from "../summary/layout.ts";
 import {
   escapeScript,
   join,
@@ -39,28 +40,22 @@ const style = `
 .failure{margin-top:28px;padding-left:18px;border-left:4px solid var(--tone)}.failure h3{overflow-wrap:anywhere}.failure p{margin-top:6px;overflow-wrap:anywhere}.failure ol{margin:8px 0 0;padding-left:24px;font-size:13px;overflow-wrap:anywhere}
 `;
 
-const verdictTones = { holds: "good", unknown: "unknown", broken: "bad" } as const;
-
-function describeSweepAnswer(view: SweepView): PageAnswer {
-  const { verdict, study: { study } = {} } = view;
+function createSummary(view: SweepView): ResultSummary {
+  const { verdict, notes = [], study: { study } = {} } = view;
   const [checks, confidence] = [summarizeSweep(view), describeSweepConfidence(view)];
-  const unchecked = describeUnchecked(view.evidence?.unchecked).trim() || undefined;
-  if (!study)
-    return { tone: verdictTones[verdict], label: checks, details: [unchecked, confidence] };
-  const { detail } = study.outcome;
-  const assumed = describeAssumedDelay(study);
-  const isAllowed = verdict === "holds" && study.outcome.tone === "bad";
+  const unchecked = describeUnchecked(view.evidence?.unchecked).trim();
+  if (!study) {
+    const answer = { ...toVerdictAnswer(verdict, checks), details: [unchecked, confidence] };
+    return { layout: { lines: notes.map(toNote) }, answer };
+  }
   const details = [
-    verdict === "holds" ? checks : markup`<b class="unexpected ${verdict}">${checks}</b>`,
     unchecked,
-    isAllowed && "The checks allow this outcome: it is predicted, or no guarantee rules it out.",
+    verdict === "holds" &&
+      study.outcome.tone === "bad" &&
+      "The checks allow this outcome: it is predicted, or no guarantee rules it out.",
     confidence,
-    assumed && `The delay is ${assumed}.`,
   ];
-  return {
-    ...study.outcome,
-    details: [detail && `${detail}.`, join(details.filter(Boolean), " ")],
-  };
+  return summarizeStudy(study, { verdict, reason: checks, details, notes });
 }
 
 export function renderSweepPage(view: SweepView): string {
@@ -69,12 +64,13 @@ export function renderSweepPage(view: SweepView): string {
   const name = names.length === 1 ? names[0] : countOf(names.length, "scenario");
   const subject = `${name}, ${formatSeedRange(seeds)}`;
   const question = view.question || `What happens in ${name} on ${formatSeedRange(seeds)}?`;
+  const setup = `${countOf(view.runs, "run")} of ${names.length > 3 ? name : names.join(", ")}.`;
   // Without a study, only the grid has the commands of single runs.
   const hasGrid = !study || view.verdict !== "holds" || view.runs < view.planned;
   const files = markup`<a href="results.jsonl">results.jsonl</a>, in the same folder as this page, has one line per run${study && markup`, and <a href="runs.csv">runs.csv</a> has their metrics`}. `;
   return renderPlainPage(
     question,
-    markup`<style>${trusted(style)}</style>${renderPageHeader({ command: "sweep", subject, question, setup: study && formatStudySetup(study.study), answer: describeSweepAnswer(view) })}${view.study && renderStudyWithScript(view.study)}${hasGrid && [patternSheet, renderGridSection(view)]}${renderFailureSection(view)}${renderEvidenceSection(view)}${view.coverage && renderCoverageSection(view.coverage, view.runs)}
+    markup`<style>${trusted(style)}</style>${renderSummary({ command: "sweep", subject, question, setup }, createSummary(view))}${view.study && renderStudyWithScript(view.study)}${hasGrid && [patternSheet, renderGridSection(view)]}${renderFailureSection(view)}${renderEvidenceSection(view)}${view.coverage && renderCoverageSection(view.coverage, view.runs)}
 <section><h2>This sweep</h2><p class="replay source"><code id="again">${command}</code><button type="button" data-copy="again" hidden>Copy</button></p>
 <p class="small soft source">${!view.isAlone && files}With ${version}, the same seeds and settings reproduce this page byte for byte.</p></section>
 ${hasGrid && markup`<script>${trusted(sweepScript.text)}</script>`}`,
@@ -82,13 +78,15 @@ ${hasGrid && markup`<script>${trusted(sweepScript.text)}</script>`}`,
   ).markup;
 }
 
-const renderEvidenceSection = ({ evidence }: SweepView): Markup | undefined =>
+const renderEvidenceSection = ({ evidence, study }: SweepView): Markup | undefined =>
   evidence &&
   renderDisclosure(
     "evidence",
     "What was tested",
     "Which faults and checks ran?",
     renderEvidenceList(describeSearchEvidence(evidence)),
+    // The terminal prints the evidence of a search, but not that of a study.
+    { isOpen: !study },
   );
 
 function renderGridSection(view: SweepView): Markup {

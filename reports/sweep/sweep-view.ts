@@ -32,6 +32,8 @@ export interface SweepView {
   /** Missing if the results have no metrics, as in a folder of version 0.3. */
   readonly study?: StudyView;
   readonly evidence?: SearchEvidence;
+  /** What a passing verdict does not cover. */
+  readonly notes?: readonly string[];
   /** Why the verdict is unknown although no check failed or was inconclusive. */
   readonly emptyReason?: string | undefined;
   /** Missing if coverage was not measured. */

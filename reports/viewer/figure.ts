@@ -36,7 +36,7 @@ function binRequestRows(chart: Chart, { allRequests, recording }: CaseView): Cha
     const edges = parts.flatMap((span) =>
       span.from < span.until ? listBinEdges(row, { ...chart, span }, count) : [],
     );
-    return binRequests(row, allRequests, [...new Set(edges)]);
+    return binRequests(row, allRequests, [...new Set(edges)], chart.bands);
   });
   return { ...chart, rows };
 }

@@ -129,16 +129,42 @@ function buildLatencySeries(
   return [...dots, buildQuantile("p99", "faint", "p99"), buildQuantile("median", "ink", "p50")];
 }
 
-/** Bins latencies by a request's start, and outcomes by its end, so that an outage leaves a gap. */
+/**
+ * Served requests count when they complete, so that an outage leaves a gap. The others can end long
+ * after the workload, so they count when they were sent, or when a fault found them in flight.
+ */
+function findOutcomeBin(
+  table: RequestTable,
+  index: number,
+  edges: readonly number[],
+  faults: readonly Span[],
+): number {
+  const [start, end] = [table.start[index]!, table.end[index]!];
+  if (!(table.flags[index]! & (requestFlags.failed | requestFlags.throttled)))
+    return findIndexAt(edges, end);
+  const overlapping = faults.filter(({ from, until }) => from <= end && start < until);
+  if (overlapping.length === 0) return findIndexAt(edges, start);
+  const from = Math.min(...overlapping.map((each) => each.from));
+  const bin = findIndexAt(edges, Math.max(start, from));
+  // A bin can end just after the fault's start, and an effect must not appear to precede its fault.
+  return bin < edges.length - 2 && edges[bin]! + edges[bin + 1]! < 2 * from ? bin + 1 : bin;
+}
+
+/** Latencies are binned by a request's start. */
 export function binRequests(
   row: RequestRow,
   table: RequestTable,
   edges: readonly number[],
+  faults: readonly Span[] = [],
 ): SeriesRow {
-  const times = row.kind === "latency" ? table.start : table.end;
   const bins = edges.slice(1).map((): number[] => []);
-  for (const index of selectRequests(row, table, { from: 0, until: edges.at(-1)! }))
-    bins[findIndexAt(edges, times[index]!)]?.push(index);
+  for (const index of selectRequests(row, table, { from: 0, until: edges.at(-1)! })) {
+    const bin =
+      row.kind === "latency"
+        ? findIndexAt(edges, table.start[index]!)
+        : findOutcomeBin(table, index, edges, faults);
+    bins[bin]?.push(index);
+  }
   if (row.kind === "latency") {
     const series = buildLatencySeries(table, bins, edges);
     return { ...row, kind: "series", unit: "µs", isLogarithmic: true, series };
@@ -178,7 +204,7 @@ export function resolveRequestRow(
     );
   if (!inProgress || inProgress.length > maxShapes) {
     const binCount = Math.min(width / 5, Math.max(30, count / requestsPerBin));
-    return binRequests(row, table, listBinEdges(row, chart, binCount));
+    return binRequests(row, table, listBinEdges(row, chart, binCount), chart.bands);
   }
   const intervals = inProgress.map((index) => {
     const [op, outcome] = [table.id[index]!, classify(table.flags[index]!)];

@@ -5,6 +5,7 @@ import type { Browser, Locator, Page } from "playwright-core";
 import type { RunRecording } from "../../properties/results/run-result.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
 import { parseScenario } from "../../scenarios/scenario-file/scenario-file.ts";
+import { isServed } from "../../sim/client/request-classes.ts";
 import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";
 import { findLabelProblems } from "../label-check.test-helper.ts";
 import { renderCollapsedPanel } from "../layout/collapsed-panel.ts";
@@ -124,9 +125,11 @@ test.serial(
     t.true(before.length > 0 && before.every(({ value }) => Number(value) < 5_000));
     const link = new URLSearchParams(new URL(page.url()).hash.slice(1));
     const writes = listClientRequests(getRecording().cases[0]!)
-      .flatMap(({ last, invoked, latency }) =>
-        last.kind === "get" ? [] : (invoked + latency) / 1e6,
-      )
+      .flatMap(({ last, invoked, latency }) => {
+        // The leader crashes at 1 s. An unserved request counts when it was sent, or at the crash.
+        const at = isServed(last) ? invoked + latency : Math.max(invoked, 1e6);
+        return last.kind === "get" ? [] : at / 1e6;
+      })
       .filter((end) => end >= Number(link.get("from")) && end < Number(link.get("until")));
     t.is(countRequests(lines.filter(({ row }) => row === "Rate of writes")), writes.length);
     await figure.getByRole("button", { name: "Reset zoom" }).click();

@@ -6,8 +6,7 @@ import type {
 } from "../../properties/results/comparison-result.ts";
 import { getCheckLabel } from "../../properties/results/lead.ts";
 import type { CaseResult } from "../../properties/results/run-result.ts";
-import type { Verdict } from "../../properties/results/verdict.ts";
-import { expectationVerdict, worstVerdict } from "../engine/runner/evaluate/case-verdict.ts";
+import { expectationVerdict } from "../engine/runner/evaluate/case-verdict.ts";
 import { checkFaultEffects, isFaultGuard } from "../engine/runner/evaluate/fault-effects.ts";
 import type { Case } from "../engine/scenario.ts";
 
@@ -59,13 +58,3 @@ export function guardFaults(
     };
   });
 }
-
-/** Returns the worst verdict of the columns' runs. */
-export const decideComparison = (systems: readonly ComparedSystem[]): Verdict =>
-  worstVerdict(
-    systems.flatMap(({ broken, undecided, expectations = [] }): Verdict[] => [
-      broken.length > 0 ? "broken" : "holds",
-      undecided ? "unknown" : "holds",
-      ...expectations.map(({ verdict }) => verdict),
-    ]),
-  );

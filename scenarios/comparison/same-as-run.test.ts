@@ -2,11 +2,11 @@
 
 import test, { type ExecutionContext } from "ava";
 import { selectMetrics } from "../../properties/metrics/metric-labels.ts";
+import { decideComparison } from "../../properties/outcome/comparison-verdict.ts";
 import { runScenario } from "../engine/run.ts";
 import { parseScenario } from "../scenario-file/scenario-file.ts";
 import { compare, planComparison } from "./compare.ts";
 import { loadContenders } from "./contenders.ts";
-import { decideComparison } from "./expectations.ts";
 import { portScenario } from "./port-scenario.ts";
 
 /** Asserts that both commands agree on every metric. `spec` selects one system. */

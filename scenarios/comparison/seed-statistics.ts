@@ -1,5 +1,6 @@
 /** Collects a comparison over many seeds as a study whose cases are systems. */
 
+import { decideComparison } from "../../properties/outcome/comparison-verdict.ts";
 import type {
   CheckResult,
   ComparedSystem,
@@ -9,14 +10,13 @@ import type {
 } from "../../properties/results/comparison-result.ts";
 import { withReleasedNames, withStandardNames } from "../../properties/results/metric-aliases.ts";
 import type { CaseSample, Study } from "../../properties/results/study-result.ts";
+import { worstVerdict } from "../../properties/results/verdict.ts";
 import { StudyCollector } from "../../properties/study/collector.ts";
 import { computeConfidenceInterval } from "../../properties/study/confidence-interval.ts";
 import { estimateDifference, listDifferences } from "../../properties/study/distribution.ts";
 import { toSampleMeasure } from "../../properties/study/findings.ts";
-import { worstVerdict } from "../engine/runner/evaluate/case-verdict.ts";
 import { isFaultGuard } from "../engine/runner/evaluate/fault-effects.ts";
 import { SearchTotals, type SeedOutcome } from "../engine/search-verdict.ts";
-import { decideComparison } from "./expectations.ts";
 
 export function createComparisonStudy() {
   const collector = new StudyCollector();

@@ -11,9 +11,9 @@ import { UncheckedTotals } from "../../properties/outcome/unchecked-expectations
 import type { PropertyResult, RunResult } from "../../properties/results/run-result.ts";
 import type { SeedEvidence, Variant } from "../../properties/results/study-result.ts";
 import type { Verdict } from "../../properties/results/verdict.ts";
+import { worstVerdict } from "../../properties/results/verdict.ts";
 import { countOf, countText } from "../../sim/parts/text/number-text.ts";
 import { formatValues } from "./overrides/variants.ts";
-import { worstVerdict } from "./runner/evaluate/case-verdict.ts";
 import { staysWithinEventBudget } from "./runner/evaluate/early-stop.ts";
 import { isFaultGuard } from "./runner/evaluate/fault-effects.ts";
 
@@ -163,7 +163,9 @@ export class SearchTotals<Example = never> {
 
   private addSeed(outcome: SeedOutcome<Example>): void {
     const { scenario, evidence } = outcome;
-    if (evidence !== undefined) this.evidence.add(evidence);
+    // "None seen" in a baseline would contradict what the runs with faults saw.
+    if (evidence !== undefined)
+      this.evidence.add(outcome.variant?.baseline ? { ...evidence, caveats: [] } : evidence);
     for (const { name, needsAudit } of evidence?.skipped ?? [])
       if (needsAudit) this.skippedAuditChecks.add(name);
     const point = JSON.stringify([scenario, outcome.variant?.index]);

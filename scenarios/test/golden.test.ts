@@ -7,7 +7,7 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import test, { type ExecutionContext } from "ava";
-import { renderShortResult } from "../../cli/commands/run/short-result.ts";
+import { renderShortResult } from "../../cli/commands/run/sample-result.test-helper.ts";
 import { memoryIo } from "../../cli/memory-io.test-helper.ts";
 import { createPaint, renderParagraph } from "../../cli/terminal/terminal.ts";
 import { findMetricRecord } from "../../properties/metrics/metric-labels.ts";

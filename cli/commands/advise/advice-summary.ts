@@ -2,20 +2,14 @@
 
 import { isDeciding } from "../../../properties/capacity/capacity-answer.ts";
 import { formatLongTime } from "../../../properties/capacity/capacity-limit-text.ts";
+import { type Field, labelFirst } from "../../../reports/summary/layout.ts";
 import type { TrialOutcome } from "../../../scenarios/advice/advice.ts";
 import { formatAssumption } from "../../../scenarios/advice/advice-notes.ts";
 import { listTableWarnings } from "../../../scenarios/capacity/input-warnings.ts";
 import type { DescribedTable } from "../../../scenarios/engine/described-table.ts";
 import { countText, dollarText, shareText } from "../../../sim/parts/text/number-text.ts";
 import { printable } from "../../terminal/printable.ts";
-import {
-  type Field,
-  indented,
-  labelFirst,
-  type Paint,
-  renderFields,
-  table,
-} from "../../terminal/terminal.ts";
+import { indented, type Paint, renderFields, table } from "../../terminal/terminal.ts";
 import { describeAssumptions } from "../plan/plan-summary.ts";
 import type { Advice, FixResult } from "./advice.ts";
 import { describeFix } from "./advice-answer.ts";

@@ -1,15 +1,9 @@
 import type { ObjectVerdict } from "../../../properties/checks/history-files/object-verdict.ts";
 import type { TransactionVerdict } from "../../../properties/checks/history-files/transaction-verdict.ts";
+import { type Field, labelFirst, verdictSymbols } from "../../../reports/summary/layout.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
 import { printable } from "../../terminal/printable.ts";
-import {
-  type Field,
-  indented,
-  labelFirst,
-  type Paint,
-  renderFields,
-  verdictSymbols,
-} from "../../terminal/terminal.ts";
+import { indented, type Paint, renderFields } from "../../terminal/terminal.ts";
 import type { CheckedFile } from "./check-paths.ts";
 
 /**

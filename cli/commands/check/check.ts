@@ -12,7 +12,7 @@ import {
   reportedIsolationLevels,
 } from "../../../properties/checks/history-files/transaction-verdict.ts";
 import type { Verdict } from "../../../properties/results/verdict.ts";
-import { worstVerdict } from "../../../scenarios/engine/runner/evaluate/case-verdict.ts";
+import { worstVerdict } from "../../../properties/results/verdict.ts";
 import { findNearestName } from "../../../sim/parts/text/nearest.ts";
 import { exitCode } from "../../process/exit-code.ts";
 import { UsageError } from "../../process/usage-error.ts";

@@ -55,7 +55,8 @@ test("at 80 columns, cp-vs-ap has one line per database, and its page has the sa
   const { out, directory } = await compare(t, "cp-vs-ap --out out");
   t.is(out, expected);
   const page = readFileSync(join(directory, "out/report.html"), "utf8");
-  t.deepEqual(page.match(/(?<=<b>)Gave up [^<]+/g), out.match(/^Gave up .+/gm));
+  const [summary = ""] = page.split('id="details"');
+  t.deepEqual(summary.match(/(?<=<b>)Gave up [^<]+/g), out.match(/^Gave up .+/gm));
   t.true(page.includes("Of 10 configurations, 4 gave up availability (CP), "));
 });
 

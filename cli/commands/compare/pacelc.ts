@@ -1,3 +1,4 @@
+import { decideComparison } from "../../../properties/outcome/comparison-verdict.ts";
 import type { Scorecard } from "../../../properties/outcome/scorecard.ts";
 import { formatComparisonSetup } from "../../../properties/outcome/setup-line.ts";
 import { getCheckName } from "../../../properties/results/check-aliases.ts";
@@ -10,25 +11,30 @@ import {
   describeSetup,
   listSetupWarnings,
 } from "../../../reports/comparison/column-text.ts";
+import { mergeNotes } from "../../../reports/comparison/layout.ts";
 import {
   formatComparisonMetric,
   formatSystemMetric,
 } from "../../../reports/comparison/metric-text.ts";
 import { explainAbsence } from "../../../reports/comparison/scorecard.ts";
 import { summarizeTradeOff } from "../../../reports/comparison/trade-offs.ts";
-import { decideComparison } from "../../../scenarios/comparison/expectations.ts";
+import {
+  type Field,
+  type LabeledLine,
+  labelFirst,
+  listSetupLine,
+} from "../../../reports/summary/layout.ts";
 import { planTradeOffs } from "../../../scenarios/comparison/trade-offs.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { type ExitCode, exitCode } from "../../process/exit-code.ts";
 import type { Io } from "../../terminal/io.ts";
-import { type LabeledLine, listSetupLine, renderLayout } from "../../terminal/layout.ts";
+import { renderLayout } from "../../terminal/layout.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
-import { createPaint, type Field, getOutputWidth, labelFirst } from "../../terminal/terminal.ts";
+import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
 import { systemToJson, toValues } from "./comparison-json.ts";
-import { renderVerdictLine } from "./expectation-text.ts";
 import { type CompareRequest, formatCompareReplay } from "./request.ts";
 import { runColumns } from "./run-comparison.ts";
-import { mergeNotes, renderColumnNotes } from "./table.ts";
+import { renderColumnNotes, renderVerdictLine } from "./table.ts";
 
 /**
  * `--pacelc`: shows what each system gives up during a network partition (availability or

@@ -1,8 +1,8 @@
 /** Runs comparisons as parallel tasks: one per column for one seed, or one per seed for a range. */
 
+import { decideComparison } from "../../../properties/outcome/comparison-verdict.ts";
 import type { ComparedSystem } from "../../../properties/results/comparison-result.ts";
 import { type ColumnPlan, compare, planComparison } from "../../../scenarios/comparison/compare.ts";
-import { decideComparison } from "../../../scenarios/comparison/expectations.ts";
 import { planTradeOffs } from "../../../scenarios/comparison/trade-offs.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { parseChanges } from "../../options/settings.ts";

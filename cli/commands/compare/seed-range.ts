@@ -6,13 +6,14 @@ import { groupSeedsByCap } from "../../../reports/comparison/cap-groups.ts";
 import { describeSeedResults, describeSetup } from "../../../reports/comparison/column-text.ts";
 import { formatRunsCsv } from "../../../reports/study/runs-csv.ts";
 import { renderStudyPage } from "../../../reports/study/study-page.ts";
+import type { LabeledLine } from "../../../reports/summary/layout.ts";
 import { createComparisonStudy } from "../../../scenarios/comparison/seed-statistics.ts";
 import { type ExitCode, exitCode } from "../../process/exit-code.ts";
 import type { SeedRange } from "../../run-store/replay-command.ts";
 import type { Io } from "../../terminal/io.ts";
-import { type LabeledLine, renderLayout } from "../../terminal/layout.ts";
+import { renderLayout } from "../../terminal/layout.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
-import { createStudyLayout, renderStudyOutcome } from "../../terminal/study-text.ts";
+import { createStudyText, renderStudyOutcome } from "../../terminal/study-text.ts";
 import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
 import { seedComparisonToJson } from "./comparison-json.ts";
 import { type CompareRequest, formatCompareReplay } from "./request.ts";
@@ -43,11 +44,30 @@ export async function compareSeeds(
   const subject = `${scenario.name}, ${formatSeedRange({ first, last })}`;
   const json = { ...seedComparisonToJson(results, command), verdict, outcome, points };
   const unchecked = describeUnchecked(results.unchecked).trim();
+  const [reason = emptyReason] = results.systems.flatMap(
+    ({ name, violation, expectations = [] }) => [
+      ...(violation ? [`${name} violated a guarantee on seed ${violation.seed}`] : []),
+      ...expectations
+        .filter((each) => each.verdict === "broken" && verdict === "broken")
+        .map(({ label, seed }) => `${name} did not meet "${label}" on seed ${seed}`),
+    ],
+  );
+  const sentence = [unchecked ? reason?.replace(/\.$/, "") : reason, unchecked]
+    .filter(Boolean)
+    .join(". ");
   if (reportPath !== undefined) {
-    const notes = [unchecked || [], describeSeedResults(results, true)].flat();
+    const notes = describeSeedResults(results, true);
     const title = results.question || scenario.name;
     const page = renderStudyPage({
-      ...shortenComparePaths(io, request, { title, subject, command, study, notes }),
+      ...shortenComparePaths(io, request, {
+        title,
+        subject,
+        command,
+        study,
+        notes,
+        reason: sentence,
+      }),
+      verdict,
       formatReplay: (...run) => shortenComparePaths(io, request, formatReplay(...run)),
     });
     storeComparison(io, reportPath, request, command, json, page, [
@@ -61,23 +81,12 @@ export async function compareSeeds(
   const metrics =
     verbose &&
     omitRepeatedMetrics([...new Set([...study.leadMetrics, ...comparedMetrics])], points);
-  const [reason = emptyReason] = results.systems.flatMap(
-    ({ name, violation, expectations = [] }) => [
-      ...(violation ? [`${name} violated a guarantee on seed ${violation.seed}`] : []),
-      ...expectations
-        .filter((each) => each.verdict === "broken" && verdict === "broken")
-        .map(({ label, seed }) => `${name} did not meet "${label}" on seed ${seed}`),
-    ],
-  );
-  const sentence = [unchecked ? reason?.replace(/\.$/, "") : reason, unchecked]
-    .filter(Boolean)
-    .join(". ");
   const {
     answer,
     tables,
     lines: studyNotes,
     closing,
-  } = createStudyLayout(study, {
+  } = createStudyText(study, {
     paint,
     width,
     formatReplay,

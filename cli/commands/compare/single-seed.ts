@@ -1,27 +1,19 @@
 import { dirname, join } from "node:path";
 import { shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
-import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
-import { listAssumptionNotes } from "../../../properties/outcome/assumed-values.ts";
-import { getColumnResult } from "../../../properties/outcome/column-result.ts";
-import { capitalize } from "../../../properties/outcome/findings.ts";
-import { formatComparisonSetup } from "../../../properties/outcome/setup-line.ts";
+import { decideComparison } from "../../../properties/outcome/comparison-verdict.ts";
 import type { ComparedSystem, Comparison } from "../../../properties/results/comparison-result.ts";
 import { wasPartitioned } from "../../../reports/comparison/cap-groups.ts";
 import { checkResultLegend } from "../../../reports/comparison/check-names.ts";
 import {
   describeEvents,
-  describeInapplicableFaults,
   describeSetup,
-  listFurtherViolations,
-  listSetupWarnings,
   listViolatedChecks,
 } from "../../../reports/comparison/column-text.ts";
+import { createComparisonLayout } from "../../../reports/comparison/layout.ts";
 import { describeComparedOperation } from "../../../reports/comparison/operation-text.ts";
 import { renderComparison } from "../../../reports/comparison/page.ts";
-import { createScorecard } from "../../../reports/comparison/scorecard.ts";
-import { describeStandIns } from "../../../reports/text/fault-descriptions.ts";
+import type { Field, ResultTable } from "../../../reports/summary/layout.ts";
 import { planComparison } from "../../../scenarios/comparison/compare.ts";
-import { decideComparison } from "../../../scenarios/comparison/expectations.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { type ExitCode, exitCode } from "../../process/exit-code.ts";
 import { readVersionFields } from "../../process/version.ts";
@@ -30,24 +22,15 @@ import { chooseRunFolder, commitRunFolder, reportFileNames } from "../../run-sto
 import { choosePage, writePage } from "../../run-store/single-page.ts";
 import { displayPath, linkLatest } from "../../run-store/store.ts";
 import { collectInputs, listInputPaths } from "../../run-store/stored-inputs.ts";
-import { renderExpectationRows } from "../../terminal/expectation-rows.ts";
 import type { Io } from "../../terminal/io.ts";
-import {
-  type LabeledLine,
-  listSetupLine,
-  type ResultTable,
-  renderLayout,
-} from "../../terminal/layout.ts";
+import { renderLayout } from "../../terminal/layout.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
-import { isMarkedRow } from "../../terminal/scorecard-text.ts";
-import { createPaint, type Field, getOutputWidth, type Paint } from "../../terminal/terminal.ts";
+import { createPaint, getOutputWidth, type Paint } from "../../terminal/terminal.ts";
 import { updateStoreIndex } from "../stored/store-index.ts";
-import { createBriefTable } from "./brief-table.ts";
 import { comparisonToJson } from "./comparison-json.ts";
-import { listCheckNotes, listExpectationRows, renderVerdictLine } from "./expectation-text.ts";
 import { type CompareRequest, formatCompareReplay } from "./request.ts";
 import { runColumns } from "./run-comparison.ts";
-import { mergeNotes, renderColumnNotes, renderComparisonTable } from "./table.ts";
+import { renderColumnNotes, renderComparisonTable, renderVerdictLine } from "./table.ts";
 
 export async function compareOnce(io: Io, request: CompareRequest): Promise<ExitCode> {
   const { scenario, seed, flags } = request;
@@ -133,49 +116,20 @@ function renderText(
   reportPath: string | undefined,
   replay: string,
 ): string {
-  const { scenario, question, seed, systems, notes = [] } = comparison;
+  const { scenario, question, seed, systems } = comparison;
   const [width, paint] = [getOutputWidth(io.out), createPaint(io.out, io, flags.color)];
   const { verbose } = flags;
-  const scorecard = createScorecard(comparison);
-  const { table, omitted, listNotes } = createBriefTable(scorecard, comparison);
+  const { layout: shared, omitted } = createComparisonLayout(comparison, { verbose });
   const isGrouped = systems.some(wasPartitioned);
-  const sharedNotes = [
-    ...(verbose ? scorecard.notes : scorecard.warnings),
-    ...[...notes, describeInapplicableFaults(systems) ?? []]
-      .flat()
-      .map((it) => `${capitalize(it)}.`),
-    ...listAssumptionNotes(systems.map(({ name, sample }) => ({ ...sample?.facts, label: name }))),
-  ];
-  const verdict = decideComparison(systems);
-  if (systems.filter(wasPartitioned).some(servesAfterHealing))
-    sharedNotes.push('"Not served" means failed, or still waiting when the partition ended.');
-  if (verdict === "holds" && table.rows.some(isMarkedRow))
-    sharedNotes.push("The results with ✖ violate no guarantee at these settings.");
-  const rows = verdict === "holds" ? [] : listExpectationRows(systems);
   const layout = {
+    ...shared,
     title: `${scenario}, seed ${seed}${seedFrom === "given" ? "" : ` (${seedFrom})`}`,
     question,
     // The headings of the groups are the answer.
-    answer: isGrouped ? undefined : scorecard.headline,
+    answer: isGrouped ? undefined : shared.answer,
     tables: [
-      renderExpectationRows(rows, paint, width),
-      ...(verbose
-        ? [
-            { ...table, requiredColumns: table.columns.length },
-            ...omitted,
-            ...listDetails(comparison, paint, width),
-          ]
-        : [table]),
-    ],
-    lines: [
-      ...listSetupLine(formatComparisonSetup(comparison)),
-      ...mergeNotes(systems, (system) => listCheckNotes(system, rows.length > 0 && !verbose)),
-      ...mergeNotes(systems, (system) => [
-        ...describeStandIns(system.setup?.faults),
-        ...listNotes(system),
-        ...(verbose ? [] : [...listFurtherViolations(system), ...listSetupWarnings(system)]),
-      ]),
-      ...sharedNotes.map((text): LabeledLine => ["note", text]),
+      ...shared.tables,
+      ...(verbose ? [...omitted, ...listDetails(comparison, paint, width)] : []),
     ],
     hints: verbose ? [] : [`${isGrouped ? "Outages" : "Metrics"} and setups: --verbose`],
     closing: [
@@ -187,13 +141,14 @@ function renderText(
   return renderLayout(layout, paint, width);
 }
 
-const servesAfterHealing = (system: ComparedSystem): boolean =>
-  getCaseFacts(getColumnResult(system)).sides!.some(({ servedAfterHeal }) => servedAfterHeal);
-
 export const formatReportLine = (io: Io, path: string | undefined): string =>
   path === undefined ? "" : `report: ${printable(displayPath(io, path))}\n`;
 
-function listDetails(comparison: Comparison, paint: Paint, width: number): readonly ResultTable[] {
+function listDetails(
+  comparison: Comparison,
+  paint: Paint,
+  width: number,
+): readonly (ResultTable | string)[] {
   const { requests, faults, deadline, systems } = comparison;
   const headerFields: Field[] = [
     [

@@ -1,5 +1,8 @@
 import { comparedMetrics, getMetricLabel } from "../../../properties/metrics/metric-labels.ts";
-import type { ComparedSystem } from "../../../properties/results/comparison-result.ts";
+import { decideComparison } from "../../../properties/outcome/comparison-verdict.ts";
+import { describeUnchecked } from "../../../properties/outcome/unchecked-expectations.ts";
+import type { ComparedSystem, Comparison } from "../../../properties/results/comparison-result.ts";
+import { worstVerdict } from "../../../properties/results/verdict.ts";
 import {
   findCheck,
   findCheckLabel,
@@ -8,17 +11,15 @@ import {
   isPromised,
   listCheckNames,
 } from "../../../reports/comparison/check-names.ts";
+import { explainVerdict } from "../../../reports/comparison/expectation-text.ts";
 import { formatSystemMetric } from "../../../reports/comparison/metric-text.ts";
-import { worstVerdict } from "../../../scenarios/engine/runner/evaluate/case-verdict.ts";
-import { groupBy } from "../../../sim/parts/collections/group-by.ts";
-import type { LabeledLine } from "../../terminal/layout.ts";
+import { verdictSymbols } from "../../../reports/summary/layout.ts";
 import { printable } from "../../terminal/printable.ts";
 import {
   type Cell,
   type Paint,
   renderColumns,
   renderFields,
-  verdictSymbols,
   widestCell,
 } from "../../terminal/terminal.ts";
 
@@ -56,21 +57,6 @@ export const renderColumnNotes = <System extends { readonly name: string }>(
       return `${paint.bold(printable(system.name))}\n${renderFields(notes, width)}`;
     })
     .join("");
-
-/** Systems with the same note share a line. */
-export function mergeNotes<System extends { readonly name: string }>(
-  systems: readonly System[],
-  listNotes: (system: System) => readonly string[],
-): readonly LabeledLine[] {
-  const notes = systems.flatMap((system) =>
-    [...new Set(listNotes(system))].map((text) => ({ name: system.name, text })),
-  );
-  return [...groupBy(notes, ({ text }) => text)].map(([text, group]) => {
-    const isShared = group.length === systems.length && group.length > 2;
-    const subject = isShared ? "every database" : group.map(({ name }) => name).join(", ");
-    return ["note", `${subject}: ${text}`];
-  });
-}
 
 /** Splits a name such as "mongodb:w:1+local" into three lines, so that more columns fit. */
 function splitSystemName(name: string): readonly string[] {
@@ -164,4 +150,16 @@ function renderInBlocks(rows: Rows, width: number): string {
     from = until;
   }
   return blocks.join("\n");
+}
+
+export function renderVerdictLine(
+  systems: readonly ComparedSystem[],
+  unchecked: Comparison["unchecked"],
+  paint: Paint,
+): string {
+  const [verdict, caveat] = [decideComparison(systems), describeUnchecked(unchecked)];
+  // Without a sentence, an expectation that was not checked would read as the cause of the verdict.
+  const sentence =
+    verdict === "holds" && !caveat ? "" : ` — ${explainVerdict(systems, verdict)}${caveat}`;
+  return `verdict: ${paint.verdict[verdict](verdict)}${printable(sentence)}\n`;
 }

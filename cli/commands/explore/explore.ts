@@ -2,6 +2,7 @@ import { Option } from "commander";
 import { describeUnchecked } from "../../../properties/outcome/unchecked-expectations.ts";
 import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import type { Verdict } from "../../../properties/results/verdict.ts";
+import type { Field } from "../../../reports/summary/layout.ts";
 import { type Exploration, explore } from "../../../scenarios/engine/model-checker/explore.ts";
 import { countOf, countText } from "../../../sim/parts/text/number-text.ts";
 import { findScenario } from "../../catalog/catalog.ts";
@@ -13,7 +14,6 @@ import type { Io } from "../../terminal/io.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import {
   createPaint,
-  type Field,
   getOutputWidth,
   renderFields,
   renderVerdict,

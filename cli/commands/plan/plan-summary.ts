@@ -22,6 +22,7 @@ import {
   getAnswerWord,
   getExplanation,
 } from "../../../properties/results/capacity-result.ts";
+import { type Field, labelFirst } from "../../../reports/summary/layout.ts";
 import { isRateAssumption, listTableWarnings } from "../../../scenarios/capacity/input-warnings.ts";
 import type { DescribedTable } from "../../../scenarios/engine/described-table.ts";
 import { listStatedFlags } from "../../../scenarios/inputs/tables/table-text.ts";
@@ -35,14 +36,7 @@ import {
 } from "../../../sim/parts/text/number-text.ts";
 import { describeUserTable, resolveUserTable } from "../../options/workload/user-table.ts";
 import { printable } from "../../terminal/printable.ts";
-import {
-  type Field,
-  labelFirst,
-  type Paint,
-  renderFields,
-  table,
-  widestCell,
-} from "../../terminal/terminal.ts";
+import { type Paint, renderFields, table, widestCell } from "../../terminal/terminal.ts";
 import type { PlanRequest, PlanResult } from "./plan-request.ts";
 
 export interface PlanDisplay {

@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { linkEventFiles } from "../../../reports/panels/banner.ts";
+import type { Field } from "../../../reports/summary/layout.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { tryReadFile } from "../../files/folders.ts";
 import { type ExitCode, exitCode } from "../../process/exit-code.ts";
@@ -14,7 +15,7 @@ import { isFromAnotherRun } from "../../run-store/run-folder.ts";
 import { checkFolder, displayPath, type InputFile, readInputFile } from "../../run-store/store.ts";
 import type { Io } from "../../terminal/io.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
-import { createPaint, type Field, getOutputWidth, renderFields } from "../../terminal/terminal.ts";
+import { createPaint, getOutputWidth, renderFields } from "../../terminal/terminal.ts";
 import {
   type CommandFactory,
   createCommand,

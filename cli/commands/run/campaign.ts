@@ -1,6 +1,7 @@
 import { describeSearchEvidence } from "../../../properties/outcome/evidence.ts";
 import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import { toStandardMetric } from "../../../properties/results/metric-aliases.ts";
+import { verdictSymbols } from "../../../reports/summary/layout.ts";
 import { countText } from "../../../sim/parts/text/number-text.ts";
 import { parseJobs } from "../../options/jobs.ts";
 import { renderLogSummary } from "../../options/workload/workload-lines.ts";
@@ -16,7 +17,6 @@ import {
   renderFields,
   renderVerdict,
   table,
-  verdictSymbols,
 } from "../../terminal/terminal.ts";
 import { runSweep } from "../sweep/run-sweep.ts";
 import type { SweepFormatter, SweepReport } from "../sweep/sweep-output.ts";

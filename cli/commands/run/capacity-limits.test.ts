@@ -96,7 +96,7 @@ test("the terminal and the page have a row for each limit, and the stored run re
   t.regex(out, /1 failed unexpectedly/);
   t.regex(out, /^verdict: broken — "requests throttled at most 1 % \(--max-throttled\)" fails/m);
   const page = read("out/report.html");
-  t.regex(page, /class="unexpected broken"/);
+  t.regex(page, /class="result broken"/);
   t.regex(page, /<tr class="check off broken">.*\n<td><b>requests throttled at most 1 %/);
   t.regex(page, /<b>monthly cost at most \$30\.00/);
   t.regex(page, /id="replay">[^<]*--max-throttled 1% --max-cost 30</);

@@ -12,6 +12,9 @@ import type {
   PropertyResult,
   RunResult,
 } from "../../../properties/results/run-result.ts";
+import { formatEntry } from "../../../reports/summary/case-rows.ts";
+import { formatReason } from "../../../reports/summary/check-summary.ts";
+import { verdictSymbols } from "../../../reports/summary/layout.ts";
 import { countText } from "../../../sim/parts/text/number-text.ts";
 import { printable } from "../../terminal/printable.ts";
 import {
@@ -21,11 +24,8 @@ import {
   renderFields,
   renderParagraph,
   table,
-  verdictSymbols,
   widestCell,
 } from "../../terminal/terminal.ts";
-import { formatEntry } from "./case-rows.ts";
-import { formatReason } from "./check-summary.ts";
 import { paintOutcome } from "./outcome-lines.ts";
 
 /** Renders every case with all of its checks and metrics, for `--verbose`. */

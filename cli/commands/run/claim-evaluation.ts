@@ -6,8 +6,8 @@
 import { join } from "node:path";
 import type { RunResult } from "../../../properties/results/run-result.ts";
 import type { Verdict } from "../../../properties/results/verdict.ts";
+import { worstVerdict } from "../../../properties/results/verdict.ts";
 import { claims as statements } from "../../../scenarios/catalog/claims.ts";
-import { worstVerdict } from "../../../scenarios/engine/runner/evaluate/case-verdict.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import type { SelectedClaim } from "../../options/claim-ids.ts";
 import type { Parallelism } from "../../options/jobs.ts";

@@ -4,7 +4,7 @@ import type { Measure } from "../../../properties/results/measure.ts";
 import { getMetrics, toReleasedMetric } from "../../../properties/results/metric-aliases.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
 import type { Verdict } from "../../../properties/results/verdict.ts";
-import { worstVerdict } from "../../../scenarios/engine/runner/evaluate/case-verdict.ts";
+import { worstVerdict } from "../../../properties/results/verdict.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { seedVerdict } from "../../../scenarios/engine/search-verdict.ts";
 import { rowVerdict, Tally, type TallyRow } from "./tally.ts";

@@ -1,15 +1,10 @@
 import { measureText } from "../../../properties/metrics/measure-text.ts";
 import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import { toStandardMetric } from "../../../properties/results/metric-aliases.ts";
+import { verdictSymbols } from "../../../reports/summary/layout.ts";
 import { countText, nameText } from "../../../sim/parts/text/number-text.ts";
 import { printable } from "../../terminal/printable.ts";
-import {
-  type Cell,
-  type Paint,
-  renderColumns,
-  verdictSymbols,
-  widestCell,
-} from "../../terminal/terminal.ts";
+import { type Cell, type Paint, renderColumns, widestCell } from "../../terminal/terminal.ts";
 import type { ClaimResult } from "./claim-evaluation.ts";
 import type { ClaimMetric, ControlRun } from "./claim-results.ts";
 

@@ -5,8 +5,7 @@ import { renderLeadSection } from "../../../reports/lead/lead-section.ts";
 import { createCaseView } from "../../../reports/viewer/case-view.ts";
 import { runScenario } from "../../../scenarios/engine/run.ts";
 import { parseScenario } from "../../../scenarios/scenario-file/scenario-file.ts";
-import { plainPaint } from "./sample-result.test-helper.ts";
-import { renderShortResult } from "./short-result.ts";
+import { plainPaint, renderShortResult } from "./sample-result.test-helper.ts";
 
 const record = async (text: string, isRecorded = false) =>
   runScenario(await parseScenario(text), { seed: 1, changes: {}, mode: "fast", record: isRecorded })

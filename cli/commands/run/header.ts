@@ -1,4 +1,5 @@
 import { formatSeedRange } from "../../../properties/study/study-wording.ts";
+import { type Field, labelFirst } from "../../../reports/summary/layout.ts";
 import { getFileVariation } from "../../../scenarios/engine/overrides/variants.ts";
 import { listOverriddenSettings } from "../../../scenarios/engine/runner/evaluate/run-answer.ts";
 import { resolveScenario } from "../../../scenarios/engine/scenario.ts";
@@ -9,7 +10,7 @@ import { workloadLines } from "../../options/workload/workload-lines.ts";
 import { formatVersion, readVersion } from "../../process/version.ts";
 import { formatWorkloadArgs } from "../../run-store/replay-command.ts";
 import { renderLayout } from "../../terminal/layout.ts";
-import { type Field, labelFirst, type Paint, renderFields } from "../../terminal/terminal.ts";
+import { type Paint, renderFields } from "../../terminal/terminal.ts";
 import { describeExtension, describeRunChanges } from "./run-changes.ts";
 import type { RunRequest } from "./run-request.ts";
 import { findLoadEnd } from "./run-request.ts";

@@ -62,7 +62,7 @@ test("a failure rate counts each seed once", async (t) => {
   for (const file of files) writeFileSync(file, "{ systems: [dynamodb-partition], duration: 1s }");
   const { out } = await cli.type("sweep", ...files, "--seeds", "1..1", "--jobs", "1");
   const page = readFileSync(join(cli.directory, /\S+sweep\.html/.exec(out)![0]), "utf8");
-  for (const text of [out, page.replaceAll(/<script.*?<\/script>/gs, "")])
+  for (const text of [out, page.replaceAll(/<(script|style).*?<\/\1>/gs, "")])
     t.notRegex(text, /confidence|too few|median|worst seed|1 to 1|of 1 seed/i);
 });
 

@@ -12,7 +12,7 @@ test("the outcome is the same in the terminal, the JSON and the report", async (
   const { outcome } = JSON.parse(read("results.json"));
   const line = `outcome: ● ${outcome.label}\n`;
   t.true(out.includes(`${line}verdict: holds — `));
-  t.true(read("report.html").includes(`●</span>${outcome.label}</span>`));
+  t.true(read("report.html").includes(`●</span> ${outcome.label}</b>`));
   const json = await type("run", "all-well", "--seed", "1", "--json", "--no-report");
   t.deepEqual(JSON.parse(json.out).outcome, outcome);
 });

@@ -119,22 +119,10 @@ const formatCount = (count: number): string => count.toLocaleString("en-US");
 const findNumber = (text: string, pattern: RegExp): number =>
   Number(pattern.exec(text)?.[1]?.replaceAll(",", "") ?? 0);
 
-/** Percentages are shown with three significant digits. */
-function assertPercent(t: ExecutionContext, text: string, pattern: RegExp, share: number): void {
-  const shown = findNumber(text, pattern);
-  t.true(Math.abs(shown - 100 * share) <= 0.1, `${pattern} gives ${shown} for a share of ${share}`);
-  t.is(shown === 0, share === 0);
-}
-
-function readSummaryTable({ folder }: StoredRun): string {
+/** Returns the values of a row in the page's summary. */
+function readSummaryRow({ folder }: StoredRun, name: string): string {
   const html = readFileSync(join(folder, "report.html"), "utf8");
-  return extractText(/aria-label="Scorecard">(.*?)<\/table>/s.exec(html)![1]!);
-}
-
-/** Returns the figure of a cell, without its detail. A column that is absent has none. */
-function readSummaryCell({ folder }: StoredRun, heading: string): string {
-  const html = readFileSync(join(folder, "report.html"), "utf8");
-  return extractText(new RegExp(`data-heading="${heading}"><b>(.*?)</b>`).exec(html)?.[1] ?? "");
+  return extractText(new RegExp(`<dt>${name}</dt>(.*?)<dt>`).exec(html)?.[1] ?? "");
 }
 
 function assertRequests(t: ExecutionContext, run: StoredRun, expected: RequestCounts): void {
@@ -148,10 +136,10 @@ function assertRequests(t: ExecutionContext, run: StoredRun, expected: RequestCo
   const [row = ""] =
     / requests [\d,]+ of [\d,]+ served(, [\d,]+ [a-z ]*[a-z]( \(.*?\))?)*/.exec(run.text) ?? [];
   t.regex(row, new RegExp(` ${formatCount(expected.served)} of ${formatCount(expected.total)} `));
-  const cell = readSummaryCell(run, "Not served");
+  const pageRow = readSummaryRow(run, "requests");
   for (const [word, count] of Object.entries(expected.words)) {
-    assertPercent(t, cell, new RegExp(`([\\d.]+) % ${word}`), count / expected.total);
-    t.is(findNumber(row, new RegExp(`([\\d,]+) ${word}\\b`)), count, `${word} in "${row}"`);
+    for (const text of [row, pageRow])
+      t.is(findNumber(text, new RegExp(`([\\d,]+) ${word}\\b`)), count, `${word} in "${text}"`);
   }
   for (const name of requestResults) {
     const count = expected[name];
@@ -189,7 +177,7 @@ function assertLosses(
   if (isReadModifyWrite && read.length === items.length)
     t.is(countLoss("lost-updates"), lostUpdates > lostWrites ? lostUpdates : 0, "lost updates");
 
-  const summary = readSummaryTable(run);
+  const summary = readSummaryRow(run, "data loss");
   for (const text of [/ data loss .*? consistency /.exec(run.text)?.[0] ?? "", summary]) {
     t.is(findNumber(text, /([\d,]+) writes? lost/), lostWrites, text);
     t.is(findNumber(text, /([\d,]+) updates? lost/), countLoss("lost-updates"), text);

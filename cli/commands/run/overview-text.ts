@@ -5,12 +5,16 @@ import { listAnswerNotes, summarizeAnswer } from "../../../properties/outcome/ru
 import { formatRunSetup } from "../../../properties/outcome/setup-line.ts";
 import { getMetrics } from "../../../properties/results/metric-aliases.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
+import { listRunNotes } from "../../../reports/summary/case-notes.ts";
+import { summarizeChecks } from "../../../reports/summary/check-summary.ts";
+import { type LabeledLine, listSetupLine } from "../../../reports/summary/layout.ts";
+import {
+  listExpectationNotes,
+  listRunExpectations,
+} from "../../../reports/summary/run-expectations.ts";
 import type { Io } from "../../terminal/io.ts";
-import { type LabeledLine, listSetupLine, renderLayout } from "../../terminal/layout.ts";
+import { renderLayout } from "../../terminal/layout.ts";
 import { createPaint, getOutputWidth, renderParagraph } from "../../terminal/terminal.ts";
-import { listRunNotes } from "./case-notes.ts";
-import { summarizeChecks } from "./check-summary.ts";
-import { listExpectationNotes, renderExpectations } from "./expectation-table.ts";
 import { formatRequestedMetrics } from "./run-once.ts";
 import type { RunFlags } from "./run-request.ts";
 
@@ -21,7 +25,10 @@ export function renderScenarioAnswer(io: Io, result: RunResult, flags: RunFlags)
   const layout = {
     title: question ? `${scenario}: ${question}` : scenario,
     answer: summarizeAnswer(result),
-    tables: [renderExpectations(result, paint, width), createBriefScorecard(result, flags.metrics)],
+    tables: [
+      { expectations: listRunExpectations(result) },
+      createBriefScorecard(result, flags.metrics),
+    ],
     lines: [
       ...listSetupLine(formatRunSetup(result, "brief")),
       ...listAnswerNotes(result).map((text): LabeledLine => ["note", text]),

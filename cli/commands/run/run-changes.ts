@@ -38,7 +38,12 @@ export function describeRunChanges(
       `machines are scheduled by priority, using ${priorityDepth} random priority orders`,
     );
   if (table !== undefined)
-    add("table", describeUserTable({ table, ...(load && { load }) }).join("; "));
+    add(
+      "table",
+      describeUserTable({ table, ...(load && { load }) })
+        .map((it) => it.replace(/\.$/, ""))
+        .join("; "),
+    );
   if (load !== undefined) add("custom workload", formatWorkloadArgs(load).join(" "));
   if (workload !== undefined) {
     const speed = workload.scale === 1 ? "" : `, ${workload.scale} times as fast`;

@@ -1,4 +1,5 @@
 import { basename, dirname, join } from "node:path";
+import { type Field, labelFirst } from "../../../reports/summary/layout.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { readClaimIds, type SelectedClaim } from "../../options/claim-ids.ts";
 import { parseParallelism } from "../../options/jobs.ts";
@@ -11,9 +12,7 @@ import type { Io } from "../../terminal/io.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import {
   createPaint,
-  type Field,
   getOutputWidth,
-  labelFirst,
   type Paint,
   renderFields,
   renderVerdict,

@@ -19,6 +19,8 @@ import { getMetrics, toReleasedMetric } from "../../../properties/results/metric
 import type { RunResult } from "../../../properties/results/run-result.ts";
 import { noPicture, renderOverviewPicture } from "../../../reports/overview/picture.ts";
 import { listInjectedBugs } from "../../../reports/panels/announcements.ts";
+import type { Field } from "../../../reports/summary/layout.ts";
+import { createRunLayout } from "../../../reports/summary/run-layout.ts";
 import { probePlacements } from "../../../scenarios/engine/placement.ts";
 import { listAnswerCases } from "../../../scenarios/engine/runner/evaluate/answer.ts";
 import { listUnknownLeadNames } from "../../../scenarios/engine/runner/evaluate/lead.ts";
@@ -40,11 +42,11 @@ import { choosePage } from "../../run-store/single-page.ts";
 import { displayPath } from "../../run-store/store.ts";
 import { formatControls } from "../../terminal/control-text.ts";
 import type { Io } from "../../terminal/io.ts";
+import { renderLayout } from "../../terminal/layout.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import {
   type Cell,
   createPaint,
-  type Field,
   fitColumns,
   getOutputWidth,
   indented,
@@ -64,7 +66,6 @@ import { toPlanOptions } from "./plan-options.ts";
 import { billRun, describeUnscannedBytes } from "./run-bill.ts";
 import type { RunRequest } from "./run-request.ts";
 import { runSeedInParallel, type SeedRunResult } from "./run-seed.ts";
-import { renderShortResult } from "./short-result.ts";
 import { shrinkForReport } from "./shrink-for-report.ts";
 import { warnAboutSize } from "./size-warning.ts";
 import { chooseFolderFor, commitRun, stageRun, storeReport } from "./store-run.ts";
@@ -198,18 +199,15 @@ function renderDetails(
     ? result.figures?.includes("onDemandCostPerMillion") === true
     : (request.parameters.load ?? request.input) !== undefined;
   const answer = opensWithCapacity(result) ? renderCapacityAnswer(result, paint) : "";
-  const text =
-    answer +
-    renderShortResult(result, {
-      paint,
-      width,
-      showsPrice,
-      isVerbose: verbose,
-      omitsTopology: request.scenario.isDemonstration,
-      // The header of --verbose has the inputs.
-      tables: [verbose ? [] : listInputs(request), ...costs.map(trimBlankLines)],
-      notes: describeBugs(request, result),
-    });
+  const layout = createRunLayout<string>(result, {
+    showsPrice,
+    isVerbose: verbose,
+    omitsTopology: request.scenario.isDemonstration,
+    // The header of --verbose has the inputs.
+    tables: [verbose ? [] : listInputs(request), ...costs.map(trimBlankLines)],
+    notes: describeBugs(request, result),
+  });
+  const text = answer + renderLayout(layout, paint, width);
   return verbose ? `${renderCaseDetails(result, paint, width)}\n${trimBlankLines(text)}` : text;
 }
 

@@ -1,8 +1,7 @@
 import test from "ava";
 import type { CaseResult, FaultBand, RunResult } from "../../../properties/results/run-result.ts";
 import { count, createSampleCheck } from "../../../reports/test/sample/case.ts";
-import { createResult, plainPaint } from "./sample-result.test-helper.ts";
-import { renderShortResult } from "./short-result.ts";
+import { createResult, plainPaint, renderShortResult } from "./sample-result.test-helper.ts";
 import { collapseSpaces } from "./stored-run.test-helper.ts";
 
 const render = (result: RunResult): string =>

@@ -18,6 +18,7 @@ import { collectInputs, listInputPaths, listNeededFiles } from "../../run-store/
 import type { Io } from "../../terminal/io.ts";
 import { updateStoreIndex } from "../stored/store-index.ts";
 import type { RunRequest } from "./run-request.ts";
+import { listTableLines } from "./table-lines.ts";
 
 const writing = { phase: "writing the report" };
 
@@ -74,8 +75,14 @@ function describeRun(io: Io, request: RunRequest, output: RunOutput) {
   const run = createRunFile(output, { ...readVersionFields(), ...parameters, inputs });
   // The keys of a log are not paths, even if they look like them.
   const { log, ...files } = inputs;
+  // The table of --table is among the run's changes.
+  const tableLines = parameters.table ? [] : listTableLines(request, false);
   const shared = shortenPaths(
-    { result: recording.result, inputs: recording.inputs, run: { ...run, inputs: files } },
+    {
+      result: recording.result,
+      inputs: { ...recording.inputs, tableLines },
+      run: { ...run, inputs: files },
+    },
     io.directory,
     [...listInputPaths(scenario, run), flags.prices],
   );

@@ -1,5 +1,6 @@
 /** The header's lines about the table of a scenario file or of another database's scenario. */
 
+import { type Field, labelFirst } from "../../../reports/summary/layout.ts";
 import { type Case, resolveScenario, type Scenario } from "../../../scenarios/engine/scenario.ts";
 import { formatTableLines } from "../../../scenarios/inputs/tables/table-text.ts";
 import { withKeyNames } from "../../../scenarios/scenario-file/key-names.ts";
@@ -7,16 +8,18 @@ import { countTablePartitions } from "../../../scenarios/systems/dynamodb/table-
 import { type CaseSettings, listEffectiveSettings } from "../../options/settings.ts";
 import { isAboutTable } from "../../options/workload/file-plan.ts";
 import { describeUserTable } from "../../options/workload/user-table.ts";
-import { type Field, labelFirst } from "../../terminal/terminal.ts";
 import type { RunRequest } from "./run-request.ts";
 
-export function listTableLines({ scenario, parameters, flags }: RunRequest): readonly Field[] {
+export function listTableLines(
+  { scenario, parameters, flags }: RunRequest,
+  isVerbose = flags.verbose === true,
+): readonly Field[] {
   if (isAboutTable(scenario)) return labelFirst("table", describeUserTable(parameters));
   const resolved = resolveScenario(scenario, parameters);
   const isDefault = ({ table, topology }: Case): boolean =>
     !table ||
     (table.isImplicit === true && !table.regions && !table.notes?.length && !lacksSpares(topology));
-  if (!flags.verbose && resolved.cases.every(isDefault)) return listMissingFeatures(resolved);
+  if (!isVerbose && resolved.cases.every(isDefault)) return listMissingFeatures(resolved);
   const listCases = () => listEffectiveSettings(resolved, parameters.changes);
   return listScenarioTableLines(resolved, listCases);
 }

@@ -28,6 +28,8 @@ export function findLinkProblems(pages: ReadonlyMap<string, string>): readonly s
     ];
     const broken = [...new Set(targets)].filter((target) => {
       if (target.startsWith("https:")) return false;
+      const [, image] = /^data:image\/png;base64,(.*)$/.exec(target) ?? [];
+      if (image !== undefined) return !atob(image).startsWith("\x89PNG");
       const [, chart] = /^data:image\/svg\+xml;base64,(.*)$/.exec(target) ?? [];
       if (chart !== undefined) return !/^<svg .*<\/svg>\s*$/s.test(atob(chart));
       const [path = "", fragment = ""] = target.split("#").map(decodeURIComponent);

@@ -170,8 +170,9 @@ function readDocumentation(): Site["articles"] {
   const read = (file: string, as: BufferEncoding) => readFileSync(new URL(file, docs), as);
   const embedCharts = (text: string): string =>
     text.replaceAll(
-      /(?<=\]\()[\w-]+\.svg(?=\))/g,
-      (file) => `data:image/svg+xml;base64,${read(file, "base64")}`,
+      /(?<=\]\()[\w-]+\.(svg|png)(?=\))/g,
+      (file, type) =>
+        `data:image/${type === "svg" ? "svg+xml" : type};base64,${read(file, "base64")}`,
     );
   return ["", "generated/"]
     .flatMap((folder) => readdirSync(new URL(folder, docs)).map((file) => folder + file))

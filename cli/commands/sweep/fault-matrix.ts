@@ -87,13 +87,17 @@ export async function runMatrix(
     system: flags.system,
     isBuiltIn: Boolean(text),
   }).catch(rejectAsUsage);
-  const request = { ...base, plan: { ...base.plan, matrix }, inputs: { tables: content.tables } };
-  const formatter = createSweepFormatter(io, request);
-  const title = `${scenario.name}: ${countOf(matrix.cells.length, "cell")}, ${formatSeedRange(seeds)}`;
   // The question of a demonstration is about its own faults, which the matrix replaces.
   const isOwnQuestion =
     file && !text && !scenario.isDemonstration && scenario.question !== defaultQuestion;
   const question = isOwnQuestion ? scenario.question : undefined;
+  const request = {
+    ...base,
+    plan: { ...base.plan, matrix: { ...matrix, ...(question && { question }) } },
+    inputs: { tables: content.tables },
+  };
+  const formatter = createSweepFormatter(io, request);
+  const title = `${scenario.name}: ${countOf(matrix.cells.length, "cell")}, ${formatSeedRange(seeds)}`;
   const summary = await runSweep(io, request, {
     ...formatter,
     renderHeader: () =>

@@ -1,24 +1,18 @@
 /** The terminal's grid, the scenario files and the case names of a fault matrix. */
 
 import { basename, dirname, join, relative, resolve } from "node:path";
-import {
-  createMatrixScorecards,
-  listYearlyRows,
-} from "../../../properties/fault-matrix/matrix-scorecard.ts";
 import type {
   FaultMatrix,
   MatrixCell,
   MatrixPlan,
 } from "../../../properties/fault-matrix/matrix-types.ts";
-import { listAssumptionNotes } from "../../../properties/outcome/assumed-values.ts";
 import type { Scorecard } from "../../../properties/outcome/scorecard.ts";
 import type { Study } from "../../../properties/results/study-result.ts";
-import { groupBy } from "../../../sim/parts/collections/group-by.ts";
-import { countOf } from "../../../sim/parts/text/number-text.ts";
+import { createMatrixLayout } from "../../../reports/summary/matrix-layout.ts";
 import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
 import { formatParsedTable } from "../../tables/stored-table.ts";
-import { type LabeledLine, listSetupLine, type ResultLayout } from "../../terminal/layout.ts";
-import { blank, verdictSymbols } from "../../terminal/terminal.ts";
+import type { TextLayout } from "../../terminal/layout.ts";
+import { blank } from "../../terminal/terminal.ts";
 import type { SweepPlan } from "./plan.ts";
 
 export const formatCellReplay = (
@@ -31,61 +25,23 @@ export const formatCellReplay = (
 /** The room for the names of the faults, and for each short or full cell. */
 const widths = { name: 29, brief: 24, full: 48 };
 
-export function createMatrixLayout(
+export function createMatrixText(
   matrix: FaultMatrix,
   plan: MatrixPlan,
   { width, verbose }: { width: number; verbose?: boolean | undefined },
-): ResultLayout {
-  const { main, brief, others } = createMatrixScorecards(matrix);
-  const toNote = (text: string): LabeledLine => ["note", text];
-  const assumed = listAssumptionNotes(
-    matrix.cells.map(({ column, facts }) => ({ ...facts, label: column })),
-  );
-  const setup = listSetupLine(matrix.setup);
+): TextLayout {
+  const { grid, lines } = createMatrixLayout(matrix, plan, { verbose });
   const columnsPerTable = Math.max(
     1,
     Math.floor((width - widths.name) / (verbose ? widths.full : widths.brief)),
   );
-  if (verbose) {
-    const rows = [...main.rows, ...others.rows].map((row) => ({
-      ...row,
-      cells: row.cells.map((cell) => cell && { ...cell, brief: cell.text }),
-    }));
-    return {
-      tables: splitGrid({ ...main, rows }, columnsPerTable),
-      lines: [...setup, ...[...main.notes, ...assumed].map(toNote)],
-    };
-  }
-  const yearly = listYearlyRows(matrix);
   // A heading wraps before the name of its case, if that fits on one line.
-  const columns = matrix.columns.map(
-    (name) =>
-      `Write outage, ${name.length <= widths.brief - 2 ? name.replaceAll(" ", blank) : name}`,
+  const columns = matrix.columns.map((name, at) =>
+    verbose || name.length > widths.brief - 2
+      ? grid.columns[at]!
+      : grid.columns[at]!.slice(0, -name.length) + name.replaceAll(" ", blank),
   );
-  const kinds = Object.keys(plan.failureRates ?? {}).join(", ");
-  const notes = [
-    describeFailedChecks(matrix),
-    brief.notes,
-    yearly.length > 0
-      ? `The yearly figure assumes independent faults. It counts only outages, and only the faults with a rate: ${kinds}.`
-      : [],
-    (plan.brief ?? plan).notes,
-    assumed,
-  ].flat();
-  return {
-    tables: splitGrid({ ...brief, columns, rows: [...brief.rows, ...yearly] }, columnsPerTable),
-    lines: [...setup, ...notes.map(toNote)],
-  };
-}
-
-/** Gives each distinct reason for a cell's "check failed" or "check undecided". */
-function describeFailedChecks({ cells, columns }: FaultMatrix): readonly string[] {
-  const failed = cells.filter(({ verdict, reason }) => verdict !== "holds" && reason);
-  return [...groupBy(failed, ({ reason }) => reason!)].map(([reason, [first, ...others]]) => {
-    const column = columns.length > 1 ? ` for "${first!.column}"` : "";
-    const more = others.length > 0 ? ` (and ${countOf(others.length, "more cell")})` : "";
-    return `${verdictSymbols[first!.verdict]} ${first!.row}${column}${more}: ${reason}`;
-  });
+  return { tables: splitGrid({ ...grid, columns }, columnsPerTable), lines };
 }
 
 /** Every deployment matters equally, so those that do not fit get further tables. */

@@ -116,6 +116,7 @@ const headerSchema = looseObjectSchema({
           column: text,
         }),
       ),
+      question: v.exactOptional(text),
       brief: v.exactOptional(looseObjectSchema({ setup: text, notes: listOf(text) })),
       notes: listOf(text),
       unchecked: v.exactOptional(uncheckedSchema),

@@ -2,20 +2,15 @@
 
 import { join } from "node:path";
 import type { Study } from "../../../properties/results/study-result.ts";
+import type { Field } from "../../../reports/summary/layout.ts";
 import { countOf, countText, plainText } from "../../../sim/parts/text/number-text.ts";
 import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
 import { formatVersion, readVersion } from "../../process/version.ts";
 import { displayPath } from "../../run-store/store.ts";
 import type { Io } from "../../terminal/io.ts";
-import type { ResultLayout } from "../../terminal/layout.ts";
+import type { TextLayout } from "../../terminal/layout.ts";
 import { printable } from "../../terminal/printable.ts";
-import {
-  createPaint,
-  type Field,
-  getOutputWidth,
-  type Paint,
-  renderFields,
-} from "../../terminal/terminal.ts";
+import { createPaint, getOutputWidth, type Paint, renderFields } from "../../terminal/terminal.ts";
 import { formatShrunkScenario } from "../shrink/shrink-failure.ts";
 import type { Coverage } from "./coverage.ts";
 import { countPlannedRuns, type SweepPlan } from "./plan.ts";
@@ -46,7 +41,7 @@ export interface SweepReport {
 /** The parts of the output in which `sweep` and `run --seeds` differ. */
 export interface SweepFormatter {
   renderHeader(): string;
-  describeFindings(report: SweepReport): ResultLayout;
+  describeFindings(report: SweepReport): TextLayout;
   renderEnding(report: SweepReport): string;
   toJson(report: SweepReport, shrunk: readonly ShrunkGroup[]): object;
 }

@@ -4,6 +4,7 @@ import test from "ava";
 import type { StudyPoint } from "../../../properties/results/study-result.ts";
 import type { StudyData } from "../../../reports/study/study-protocol.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
+import { getOpenText } from "../../test/file-fuzzer/page-oracle.test-helper.ts";
 
 const file = `systems: [dynamodb]
 table: { regions: [us-east-1, eu-west-1] }
@@ -41,13 +42,14 @@ test("a study's page and output have its question and its effect, in medians", a
     ({ metrics }) => `${(metrics.longestOutage!.p50 / 1_000).toFixed(2)} s( to \\S+ s)?`,
   );
   const page = read("sweep.html").replaceAll(/<script.*?<\/script>/gs, "");
-  for (const text of [out, page].map((each) => each.replaceAll(/\s+/g, " "))) {
+  for (const text of [out, getOpenText(page)].map((each) => each.replaceAll(/\s+/g, " "))) {
     t.regex(
       text,
       new RegExp(`outage rose( from|: it was) ${short} at leaderLease=1s (to|and) ${long} at 4s`),
     );
-    t.notRegex(text, /±|no value was|✔|id="grid"/);
+    t.notRegex(text, /±|no value was|✔/);
   }
+  t.notRegex(page, /id="grid"/);
   t.regex(page, /<title>(How does the lease length.*?)<.*<h1[^>]*>\1</s);
   t.notRegex(out, /settings/);
 });

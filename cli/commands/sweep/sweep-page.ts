@@ -3,6 +3,7 @@
 import { basename, join } from "node:path";
 import { shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
 import type { Study } from "../../../properties/results/study-result.ts";
+import { formatSeedRange } from "../../../properties/study/study-wording.ts";
 import { renderMatrixPage } from "../../../reports/study/matrix-page.ts";
 import { splitAtSeed } from "../../../reports/study/study-data.ts";
 import { renderSweepPage } from "../../../reports/sweep/sweep-page.ts";
@@ -32,6 +33,7 @@ import { type SweepResults, sortInPlanOrder } from "./results-file.ts";
 import type { SeedLine } from "./seed-line.ts";
 import { summarizeSweep } from "./summary.ts";
 import { createReplayFormatter } from "./sweep-study.ts";
+import { listCheckNotes } from "./terminal-output.ts";
 
 export interface SweepPageContext {
   readonly study: Study | undefined;
@@ -84,11 +86,13 @@ function renderPage(
   context: SweepPageContext,
   embedded: ReadonlyMap<string, string> | undefined,
 ): string {
-  const { groups, failureShare, ...summary } = summarizeSweep(head, lines);
+  const summary = summarizeSweep(head, lines);
+  const { groups, failureShare } = summary;
   if (summary.matrix)
     return renderMatrixPage(
       summary.matrix,
-      head.scenarios.join(),
+      head.matrix!,
+      `${head.scenarios.join()}, ${formatSeedRange(head.seeds)}`,
       (cell) =>
         formatCellReplay(
           embedded ? { ...cell, file: basename(cell.file) } : cell,
@@ -135,6 +139,7 @@ function renderPage(
     }),
     failures: groups.map((group) => failureView(group, context)),
     idle: unfailedControls,
+    notes: listCheckNotes(summary, lines).map(([, text]) => text.replace(" (see --verbose)", "")),
     ...(evidence && { evidence }),
     ...(coverage && { coverage: { ...coverage, growth: computeCoverageGrowth(lines) } }),
   };

@@ -5,11 +5,11 @@ import type { FormatReplay, Study } from "../../../properties/results/study-resu
 import { StudyCollector } from "../../../properties/study/collector.ts";
 import { findNearestName } from "../../../sim/parts/text/nearest.ts";
 import type { Io } from "../../terminal/io.ts";
-import type { ResultLayout } from "../../terminal/layout.ts";
+import type { TextLayout } from "../../terminal/layout.ts";
 import { printable } from "../../terminal/printable.ts";
-import { createStudyLayout } from "../../terminal/study-text.ts";
+import { createStudyText } from "../../terminal/study-text.ts";
 import { formatReproCommand } from "./failure-groups.ts";
-import { createMatrixLayout } from "./matrix-output.ts";
+import { createMatrixText } from "./matrix-output.ts";
 import type { SweepPlan } from "./plan.ts";
 import type { SeedLine } from "./seed-line.ts";
 
@@ -52,11 +52,11 @@ export function createSweepLayout(
   plan: SweepPlan,
   study: Study | undefined,
   matrix: FaultMatrix | undefined,
-  options: Omit<Parameters<typeof createStudyLayout>[1], "formatReplay">,
-): ResultLayout {
-  if (matrix) return createMatrixLayout(matrix, plan.matrix!, options);
+  options: Omit<Parameters<typeof createStudyText>[1], "formatReplay">,
+): TextLayout {
+  if (matrix) return createMatrixText(matrix, plan.matrix!, options);
   return study
-    ? createStudyLayout(study, { formatReplay: createReplayFormatter(plan), ...options })
+    ? createStudyText(study, { formatReplay: createReplayFormatter(plan), ...options })
     : {};
 }
 

@@ -4,18 +4,13 @@ import { describeCaveats, describeSearchEvidence } from "../../../properties/out
 import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import { quoteCheckLabel } from "../../../properties/results/lead.ts";
 import type { Study } from "../../../properties/results/study-result.ts";
+import { type LabeledLine, verdictSymbols } from "../../../reports/summary/layout.ts";
 import { countOf, countText, instantText } from "../../../sim/parts/text/number-text.ts";
 import { describeFailureRate, formatFailureRate } from "../../terminal/failure-rate.ts";
-import { type LabeledLine, type ResultLayout, renderLayout } from "../../terminal/layout.ts";
+import { renderLayout, type TextLayout } from "../../terminal/layout.ts";
 import { printable } from "../../terminal/printable.ts";
 import { renderStudyOutcome } from "../../terminal/study-text.ts";
-import {
-  type Paint,
-  renderFields,
-  renderVerdict,
-  table,
-  verdictSymbols,
-} from "../../terminal/terminal.ts";
+import { type Paint, renderFields, renderVerdict, table } from "../../terminal/terminal.ts";
 import { type FailureGroup, groupId, listRunFailures } from "./failure-groups.ts";
 import type { SeedLine } from "./seed-line.ts";
 import type { Summary } from "./summary.ts";
@@ -53,7 +48,7 @@ const maxCaveats = 3;
  * @param followsQuestion false if a blank line has already been printed
  */
 export function renderSweepResults(
-  parts: readonly ResultLayout[],
+  parts: readonly TextLayout[],
   paint: Paint,
   width: number,
   followsQuestion = false,

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { Option } from "commander";
-import { worstVerdict } from "../../../scenarios/engine/runner/evaluate/case-verdict.ts";
+import { worstVerdict } from "../../../properties/results/verdict.ts";
 import { tool, version } from "../../../scenarios/engine/runner/version.ts";
 import { type CheckedRow, isKnownDisagreement } from "../../../scenarios/validation/row.ts";
 import { expandRows, validationTables } from "../../../scenarios/validation/tables.ts";

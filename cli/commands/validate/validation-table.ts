@@ -1,3 +1,4 @@
+import { verdictSymbols } from "../../../reports/summary/layout.ts";
 import { type CheckedRow, isKnownDisagreement } from "../../../scenarios/validation/row.ts";
 import { printable } from "../../terminal/printable.ts";
 import {
@@ -5,7 +6,6 @@ import {
   type Paint,
   renderColumns,
   renderParagraph,
-  verdictSymbols,
   widestCell,
 } from "../../terminal/terminal.ts";
 

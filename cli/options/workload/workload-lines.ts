@@ -1,8 +1,9 @@
+import type { Field } from "../../../reports/summary/layout.ts";
 import { describeRejectedLines } from "../../../scenarios/capacity/input-warnings.ts";
 import type { ColumnMapping } from "../../../sim/client/request-log/recorded-log.ts";
 import { groupBy } from "../../../sim/parts/collections/group-by.ts";
 import { countOf, countText } from "../../../sim/parts/text/number-text.ts";
-import { type Field, renderFields } from "../../terminal/terminal.ts";
+import { renderFields } from "../../terminal/terminal.ts";
 import { getLogParseStats, type WorkloadInput } from "../workload-input.ts";
 
 /**

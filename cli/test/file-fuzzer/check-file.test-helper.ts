@@ -6,6 +6,7 @@ import { type FileRun, runFile } from "./file-run.test-helper.ts";
 import { historyOracles } from "./history-oracles.test-helper.ts";
 import { checkIncidents } from "./incident-oracle.test-helper.ts";
 import { itemOracles } from "./item-oracles.test-helper.ts";
+import { checkPage } from "./page-oracle.test-helper.ts";
 import { rerunOracles } from "./rerun-oracles.test-helper.ts";
 
 export interface OracleFailure {
@@ -23,6 +24,7 @@ export interface FileCheck {
 const runOracles: Record<string, (run: FileRun) => Iterable<string>> = {
   ...itemOracles,
   incidents: checkIncidents,
+  page: checkPage,
 };
 
 export const oracleNames = [

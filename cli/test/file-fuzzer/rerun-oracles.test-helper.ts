@@ -30,6 +30,7 @@ import { checkMatrixCell } from "./matrix-oracle.test-helper.ts";
 import { checkCutOff, checkEqualHistories } from "./outage-oracles.test-helper.ts";
 import { checkOutcome } from "./outcome-oracle.test-helper.ts";
 import { checkOverload } from "./overload-oracle.test-helper.ts";
+import { checkCharts } from "./page-oracle.test-helper.ts";
 import { checkSameVerdict } from "./same-verdict-oracle.test-helper.ts";
 
 type Complaints = AsyncGenerator<string, void, void>;
@@ -290,6 +291,7 @@ export const rerunOracles: Readonly<Record<string, (run: FileRun) => Complaints>
   clients: checkClients,
   replay: checkReportReplay,
   animations: checkAnimations,
+  charts: checkCharts,
   outcome: checkOutcome,
   "equal-histories": checkEqualHistories,
   "cut-off": checkCutOff,

@@ -86,6 +86,7 @@ export function checkOutage(
     limit: {
       subject: `write outage${side}${start === 0 ? "" : ` after ${lengthText(start)}`}`,
       range: `at most ${format(limit)}`,
+      ...(start === 0 && { bounds: { metric: "longestOutage", values: [limit] } }),
       measured: formatMeasured(measure, finding.verdict, format),
     },
     ...(finding.verdict === "broken" && { at }),

@@ -8,7 +8,7 @@ import type { NetworkSide } from "../../../properties/results/client-impact.ts";
 import type { Incident } from "../../../properties/results/incident.ts";
 import { requestClasses } from "../../../sim/client/request-classes.ts";
 import { countText, shareText } from "../../../sim/parts/text/number-text.ts";
-import { groupBy, sum } from "../../statistics/collections.ts";
+import { findMax, groupBy, sum } from "../../statistics/collections.ts";
 import { type Markup, markup } from "../../text/escape.ts";
 import type { CaseView } from "../../viewer/case-view.ts";
 import type { Chart, Interval, RequestRow, Row } from "../../viewer/chart.ts";
@@ -55,8 +55,13 @@ export function buildTimeline(
     ...latencies,
     { kind: "messages", label: "Messages", note: messageLegend, isDetail: true },
   ];
-  // The final reads can reveal a violation after the workload.
-  const until = Math.max(view.span.until, ...view.violations.map(({ at }) => at));
+  // A request can be served after the workload, and the final reads can reveal a violation.
+  const ends = [
+    view.span.until,
+    findLastResponse(view) + 1,
+    ...view.violations.map(({ at }) => at),
+  ];
+  const until = Math.max(...ends);
   const points = listTurningPoints(view.recording).map(({ at, text }) => ({ at, label: text }));
   const violations = view.violations
     .filter((each) => !each.isOutageControl)
@@ -76,6 +81,9 @@ export function buildTimeline(
     bands: buildFaultBands(view),
   };
 }
+
+const findLastResponse = ({ allRequests: { end, flags } }: CaseView): number =>
+  findMax(end.filter((_, row) => !(flags[row]! & (requestFlags.failed | requestFlags.throttled))));
 
 type Outage = Pick<Incident, "scope" | "outage">;
 
@@ -225,7 +233,7 @@ function buildLossRows({ recording, span }: CaseView): Row[] {
   });
 }
 
-const timelineNote = markup`<p class="small soft">Bars count requests when they complete. Zoom in for more rows and for single messages.</p>`;
+const timelineNote = markup`<p class="small soft">Bars count each request once: when it was served, or else when it was sent. Zoom in for more rows and for single messages.</p>`;
 
 /** Renders the timeline of a case that the lead picture does not show. */
 export const renderCaseTimeline = (view: CaseView): Markup =>

@@ -1,11 +1,11 @@
 /** Combines the results of a run's cases into its verdict and answer. */
 
 import type { CaseResult, RunRecording } from "../../../properties/results/run-result.ts";
+import { worstVerdict } from "../../../properties/results/verdict.ts";
 import { combineFingerprints } from "../../../sim/kernel/trace/fingerprint.ts";
 import { classifySetup } from "../overrides/setup-rule.ts";
 import type { Scenario } from "../scenario.ts";
 import { addCaseNotes } from "./evaluate/answer.ts";
-import { worstVerdict } from "./evaluate/case-verdict.ts";
 import { guardFaultEffects } from "./evaluate/fault-effects.ts";
 import { chooseLead, createKeyFinder } from "./evaluate/lead.ts";
 import { answerRun } from "./evaluate/run-answer.ts";

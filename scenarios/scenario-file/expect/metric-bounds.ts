@@ -150,6 +150,7 @@ export function readMetricBounds(
         ...finding,
         limit: {
           subject: label,
+          bounds: { metric: key, values: [min ? atLeast : [], max ? atMost : []].flat() },
           range: describeRange(formatAlone(atLeast), formatAlone(atMost)),
           measured: formatMeasured(measured, finding.verdict, formatAlone),
         },

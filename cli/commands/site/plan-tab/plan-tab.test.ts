@@ -70,7 +70,7 @@ test("the plan tab gives the command line's answers and errors for dropped files
   const expectAnswer = async (...flags: string[]) => {
     const { out } = await type("plan", ...flags, "--json", "--no-report");
     t.is(await read("#plan-error"), "");
-    const shown = `${await read(".badge")}. ${await read(".finding + .answer")}`.replace(
+    const shown = `${await read(".outcome")}. ${await read(".finding + .answer")}`.replace(
       /^\W+/,
       "",
     );

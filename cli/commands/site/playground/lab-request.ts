@@ -1,7 +1,6 @@
 /** Handles a playground request: applies its edits, runs the scenario and renders the result. */
 
 import { describeOutcome, formatHeadline } from "../../../../properties/outcome/outcome.ts";
-import { createRunScorecard } from "../../../../properties/outcome/run-scorecard.ts";
 import { applyDisplayNames } from "../../../../properties/results/display-names.ts";
 import { getCaseLabel, selectLeadCases } from "../../../../properties/results/lead.ts";
 import type { RunRecording } from "../../../../properties/results/run-result.ts";
@@ -13,14 +12,15 @@ import {
 } from "../../../../reports/browser/lab-protocol.ts";
 import { renderRequestsPanel } from "../../../../reports/inspector/requests-panel.ts";
 import { renderAnswer } from "../../../../reports/layout/page-header.ts";
+import { renderSummaryBody } from "../../../../reports/layout/result-summary.ts";
 import { renderLeadSection } from "../../../../reports/lead/lead-section.ts";
 import { renderCaseTimeline } from "../../../../reports/lead/requests/request-charts.ts";
 import { renderControls } from "../../../../reports/overview/controls.ts";
 import { renderReport } from "../../../../reports/page.ts";
 import { renderAnnouncements } from "../../../../reports/panels/announcements.ts";
-import { describeRunAnswer } from "../../../../reports/panels/banner.ts";
-import { renderScorecard } from "../../../../reports/panels/scorecard-table.ts";
+import { summarizeRun } from "../../../../reports/panels/banner.ts";
 import { renderStudySection } from "../../../../reports/study/study-section.ts";
+import { summarizeStudy } from "../../../../reports/study/study-summary.ts";
 import { type Markup, markup } from "../../../../reports/text/escape.ts";
 import { createCaseView } from "../../../../reports/viewer/case-view.ts";
 import { mergeIdenticalCases } from "../../../../scenarios/engine/overrides/merge-cases.ts";
@@ -141,7 +141,7 @@ export async function runLabRequest(request: LabRequest, catalog: Catalog): Prom
     headline: formatHeadline(describeOutcome(result)),
     lanes: JSON.parse(applyDisplayNames(JSON.stringify(lanes), recording.cases)),
     html: {
-      answer: toHtml(renderAnswer(describeOutcome(result))),
+      answer: toHtml(renderAnswer({ ...describeOutcome(result), verdict: result.verdict })),
       cluster: toHtml(renderCluster(assembled, nodes, partitions)),
       announcements: renderAnnouncements(result)?.markup ?? "",
       notes: toHtml(
@@ -163,7 +163,7 @@ export async function runLabSeeds(state: LabState, catalog: Catalog): Promise<st
   });
   const formatReplay = (_: unknown, seed: number) =>
     `${formatReplayCommand(scenario.name, seed, changes)}${!file && entries ? " --faults faults.json" : ""}`;
-  return markup`${renderAnswer(result.outcome)}${renderStudySection(result, formatReplay)}<h2 class="sub">Seed ${state.seed}</h2>`
+  return markup`${renderSummaryBody(summarizeStudy(result, { verdict: result.verdict }))}${renderStudySection(result, formatReplay)}<h2 class="sub">Seed ${state.seed}</h2>`
     .markup;
 }
 
@@ -230,7 +230,10 @@ function renderResult({ result, cases }: RunRecording, hasQuestion: boolean): Ma
     renderRequestsPanel(view, result),
     !lead?.timelineCases.includes(view) && renderCaseTimeline(view),
   ]);
-  return markup`${hasQuestion && markup`<h2>${result.question}</h2>`}${renderAnswer(describeRunAnswer(result))}${views.length > 1 && renderScorecard(createRunScorecard(result))}${lead?.content}${lead?.findings}<section id="details">${inspectors}</section>`;
+  // The lab's picture must stay near its controls, so the findings follow it.
+  const { answer, layout } = summarizeRun(result);
+  const tables = layout.tables!.filter((table) => !Array.isArray(table));
+  return markup`${hasQuestion && markup`<h2>${result.question}</h2>`}${renderSummaryBody({ answer, layout: { tables } })}${lead?.content}${lead?.findings}<section id="details">${inspectors}</section>`;
 }
 
 const getPlacement = ({ topology }: Scenario) =>

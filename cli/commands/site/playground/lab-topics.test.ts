@@ -68,7 +68,7 @@ test.serial(
     await page.click("#tab-plan");
     await page.click("#plan-example");
     await page.locator("#plan-result .outcome").waitFor({ timeout: 300_000 });
-    t.is(await page.textContent("#plan-result .outcome"), "▲No");
+    t.is(await page.textContent("#plan-result .outcome"), "▲ No");
     t.true(await isOnFirstScreen("#plan-result .outcome"));
     assertQuiet();
   },

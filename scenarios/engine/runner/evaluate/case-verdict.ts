@@ -26,6 +26,7 @@ import { findBreakReason } from "../../../../properties/results/check-aliases.ts
 import type { Measures } from "../../../../properties/results/measure.ts";
 import type { PropertyResult } from "../../../../properties/results/run-result.ts";
 import type { SkippedCheck, Verdict } from "../../../../properties/results/verdict.ts";
+import { worstVerdict } from "../../../../properties/results/verdict.ts";
 import type { History, Operation } from "../../../../sim/client/history.ts";
 import { isServed, mayWrite } from "../../../../sim/client/request-classes.ts";
 import type { InvariantViolation } from "../../../../sim/kernel/assert.ts";
@@ -228,11 +229,6 @@ const wasExercised = ({ invariant, finding }: CaseEvidence["invariants"][number]
 export function expectationVerdict({ expected, verdict }: PropertyResult): Verdict {
   if (expected === "holds") return verdict;
   return verdict === "broken" ? "holds" : "unknown";
-}
-
-export function worstVerdict(verdicts: readonly Verdict[]): Verdict {
-  if (verdicts.includes("broken")) return "broken";
-  return verdicts.includes("unknown") || verdicts.length === 0 ? "unknown" : "holds";
 }
 
 /**

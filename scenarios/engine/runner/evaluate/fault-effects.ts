@@ -4,6 +4,7 @@ import { listLossyDisks } from "../../../../properties/checks/exemptions/disk-ex
 import type { CaseFacts } from "../../../../properties/results/case-facts.ts";
 import { getMetrics } from "../../../../properties/results/metric-aliases.ts";
 import type { CaseResult, RunResult } from "../../../../properties/results/run-result.ts";
+import { worstVerdict } from "../../../../properties/results/verdict.ts";
 import { endOfWorkload } from "../../../../sim/faults/fault-interval.ts";
 import { describeLateHeal, isOpenCrash } from "../../../../sim/faults/heal.ts";
 import {
@@ -19,7 +20,7 @@ import { groupBy } from "../../../../sim/parts/collections/group-by.ts";
 import { formatDuration } from "../../../../sim/parts/text/duration-text.ts";
 import type { Assembled } from "../prepare/assemble.ts";
 import type { FaultOrigin } from "../prepare/fault-roles.ts";
-import { createGuardResult, expectationVerdict, worstVerdict } from "./case-verdict.ts";
+import { createGuardResult, expectationVerdict } from "./case-verdict.ts";
 import { summarizeCase } from "./result-summary.ts";
 
 type FaultEffects = NonNullable<CaseFacts["faultEffects"]>;

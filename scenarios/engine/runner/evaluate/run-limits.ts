@@ -8,9 +8,10 @@ import type {
   PropertyResult,
   RunResult,
 } from "../../../../properties/results/run-result.ts";
+import { worstVerdict } from "../../../../properties/results/verdict.ts";
 import { joinWithAnd } from "../../../../sim/faults/fault-formatting.ts";
 import type { CapacityOptions, CaseCapacity } from "../../case-demand.ts";
-import { createGuardResult, worstVerdict } from "./case-verdict.ts";
+import { createGuardResult } from "./case-verdict.ts";
 import { summarizeCase } from "./result-summary.ts";
 
 const noAnswer: PropertyResult = {

@@ -1,30 +1,31 @@
-/** The terminal's table of a comparison. A cell has one value, and its qualification is a note. */
+/** The main table of a comparison. A cell has one value, and its qualification is a note. */
 
-import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
+import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
 import {
   createUnservedColumn,
   findLongestOutage,
   formatOutageBounds,
   listUnservedColumns,
-} from "../../../properties/outcome/availability-cells.ts";
-import { isAvailableOnAllSides } from "../../../properties/outcome/cap.ts";
-import { namedColumns, standardColumns } from "../../../properties/outcome/case-cells.ts";
-import { describeCaseOutcome } from "../../../properties/outcome/case-outcome.ts";
-import { getColumnResult } from "../../../properties/outcome/column-result.ts";
-import { describeStaleness, getOutageBounds } from "../../../properties/outcome/fact-text.ts";
-import { lowerFirst } from "../../../properties/outcome/findings.ts";
-import { describeStaleQueries } from "../../../properties/outcome/query-text.ts";
+} from "../../properties/outcome/availability-cells.ts";
+import { isAvailableOnAllSides } from "../../properties/outcome/cap.ts";
+import { namedColumns, standardColumns } from "../../properties/outcome/case-cells.ts";
+import { describeCaseOutcome } from "../../properties/outcome/case-outcome.ts";
+import { getColumnResult } from "../../properties/outcome/column-result.ts";
+import { describeStaleness, getOutageBounds } from "../../properties/outcome/fact-text.ts";
+import { lowerFirst } from "../../properties/outcome/findings.ts";
+import { describeStaleQueries } from "../../properties/outcome/query-text.ts";
 import {
   isProblem,
   type Scorecard,
   type ScorecardCell,
-} from "../../../properties/outcome/scorecard.ts";
-import type { ComparedSystem, Comparison } from "../../../properties/results/comparison-result.ts";
-import { getMetrics } from "../../../properties/results/metric-aliases.ts";
-import type { MeasuredCase } from "../../../properties/results/run-result.ts";
-import { groupByCap, wasPartitioned } from "../../../reports/comparison/cap-groups.ts";
-import { dependsOnAssumption } from "../../../reports/comparison/scorecard.ts";
-import { shareText } from "../../../sim/parts/text/number-text.ts";
+} from "../../properties/outcome/scorecard.ts";
+import type { ComparedSystem, Comparison } from "../../properties/results/comparison-result.ts";
+import { getMetrics } from "../../properties/results/metric-aliases.ts";
+import type { MeasuredCase } from "../../properties/results/run-result.ts";
+import { shareText } from "../../sim/parts/text/number-text.ts";
+import { groupByCap, wasPartitioned } from "./cap-groups.ts";
+import { dependsOnAssumption, describeLevels } from "./scorecard.ts";
+import { addStrips } from "./strips.ts";
 
 interface BriefCell extends ScorecardCell {
   readonly note?: string | undefined;
@@ -32,7 +33,7 @@ interface BriefCell extends ScorecardCell {
 
 interface BriefColumn {
   readonly heading: string;
-  /** Shortens the cell that the page shows. */
+  /** Shortens the cell of the full scorecard. */
   readonly shorten: (cell: ScorecardCell, system: ComparedSystem) => BriefCell;
 }
 
@@ -41,8 +42,12 @@ const { requestsFailed, longestOutage, consistency, lost, throttling } = standar
 /** Long enough for "80.5 % still waiting" and "not linearizable*". */
 const maxCellLength = 20;
 
-/** Shortens the page's scorecard, and also returns the columns that it omits and each system's notes. */
-export function createBriefTable(scorecard: Scorecard, comparison: Comparison) {
+/**
+ * Shortens the full scorecard, and also returns the columns that it omits and each system's notes.
+ *
+ * @param isPage long cells wrap instead of becoming notes, and each row has strips and a title
+ */
+export function createBriefTable(scorecard: Scorecard, comparison: Comparison, isPage = false) {
   const { systems } = comparison;
   const compared = systems.filter((_, index) => !scorecard.rows[index]!.absence);
   const results = compared.map(getColumnResult);
@@ -54,20 +59,23 @@ export function createBriefTable(scorecard: Scorecard, comparison: Comparison) {
       ? scorecard.columns
       : selectPartitionColumns(scorecard, { ...comparison, systems: compared });
   const columns = [...new Set([...sides, ...others])].flatMap((heading) =>
-    listBriefColumns(heading, results).map((column) => ({
+    listBriefColumns(heading, results, isPage).map((column) => ({
       ...column,
       source: scorecard.columns.indexOf(heading),
     })),
   );
   const rows = scorecard.rows.map((row, index) => ({
     ...row,
+    ...(isPage && { detail: describeLevels(systems[index]!) }),
     cells: columns.map(({ source, shorten }) => {
       const cell = row.cells[source];
-      return cell && shorten(cell, systems[index]!);
+      const short = cell && shorten(cell, systems[index]!);
+      return short && isPage ? toPlainCell(short) : short;
     }),
   }));
   const table: Scorecard = {
     ...scorecard,
+    notes: [],
     ...nameSides(
       columns.map(({ heading }) => heading),
       sides,
@@ -91,12 +99,25 @@ export function createBriefTable(scorecard: Scorecard, comparison: Comparison) {
     scorecard,
     columns.map(({ source }) => source),
   );
+  const group = (each: Scorecard) =>
+    groupByCap(each, systems, isPage && !comparison.differsByCase ? getTitle : undefined);
   return {
-    table: groupByCap(table, systems),
-    omitted: omitted.columns.length === 0 ? [] : [groupByCap(omitted, systems)],
+    table: isPage ? group(addStrips(table, comparison)) : group(table),
+    omitted: omitted.columns.length === 0 ? [] : [group(omitted)],
     listNotes,
   };
 }
+
+/** The page's details have the qualifications of each cell. */
+const toPlainCell = ({ tone, text, brief, note }: BriefCell): BriefCell => ({
+  tone,
+  text: brief ?? lowerFirst(text),
+  note,
+});
+
+/** A row's detail has the level, so a name such as "mongodb:w:1" needs only its database. */
+const getTitle = ({ name, sample }: ComparedSystem): string =>
+  (/^[a-z]+(:\S+)?$/.test(name) && sample?.setup?.database) || name;
 
 function isAvailableDespiteFailures(result: MeasuredCase): boolean {
   const facts = getCaseFacts(result);
@@ -136,6 +157,7 @@ function nameSides(columns: readonly string[], sides: readonly string[]) {
 function listBriefColumns(
   heading: string,
   results: readonly MeasuredCase[],
+  isPage: boolean,
 ): readonly BriefColumn[] {
   if (heading === longestOutage.heading) return [{ heading, shorten: shortenOutage }];
   const stale = heading === consistency.heading ? listStaleColumns(results) : [];
@@ -143,7 +165,7 @@ function listBriefColumns(
   const isSentence = [consistency, lost].some((each) => each.heading === heading);
   const shorten: BriefColumn["shorten"] = (cell, system) => {
     const text = cell.brief ?? lowerFirst(cell.text);
-    if (text.length > maxCellLength)
+    if (text.length > maxCellLength && !isPage)
       return {
         tone: cell.tone,
         text: "see note",

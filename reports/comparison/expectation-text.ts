@@ -1,22 +1,14 @@
 /** The expectations and the `verdict:` sentence of a comparison on one seed. */
 
-import { describeUnchecked } from "../../../properties/outcome/unchecked-expectations.ts";
-import { getCheckName } from "../../../properties/results/check-aliases.ts";
+import { getCheckName } from "../../properties/results/check-aliases.ts";
 import type {
   ComparedExpectation,
   ComparedSystem,
-  Comparison,
-} from "../../../properties/results/comparison-result.ts";
-import type { Verdict } from "../../../properties/results/verdict.ts";
-import { describeExpectations } from "../../../reports/comparison/column-text.ts";
-import { decideComparison } from "../../../scenarios/comparison/expectations.ts";
-import {
-  createExpectationRow,
-  type ExpectationRow,
-  explainMeasuredValue,
-} from "../../terminal/expectation-rows.ts";
-import { printable } from "../../terminal/printable.ts";
-import type { Paint } from "../../terminal/terminal.ts";
+} from "../../properties/results/comparison-result.ts";
+import type { Verdict } from "../../properties/results/verdict.ts";
+import { createExpectationRow, explainMeasuredValue } from "../summary/expectation-rows.ts";
+import type { ExpectationRow } from "../summary/layout.ts";
+import { describeExpectations } from "./column-text.ts";
 
 const findResult = ({ result }: ComparedSystem, { name }: Pick<ComparedExpectation, "name">) =>
   result?.properties.find((each) => each.name === name);
@@ -36,7 +28,15 @@ export function listExpectationRows(systems: readonly ComparedSystem[]): readonl
     const guarantees: readonly ExpectationRow[] =
       system.broken.length === 0
         ? []
-        : [{ group, expectation: "its own guarantees", result: "failed", verdict: "broken" }];
+        : [
+            {
+              group,
+              expectation: "its own guarantees",
+              result: "failed",
+              verdict: "broken",
+              isGuarantee: true,
+            },
+          ];
     return [...own, ...guarantees];
   });
 }
@@ -62,7 +62,7 @@ export function listCheckNotes(system: ComparedSystem, hasRows: boolean): readon
 }
 
 /** Names the first check that decided the verdict. */
-function explainVerdict(systems: readonly ComparedSystem[], verdict: Verdict): string {
+export function explainVerdict(systems: readonly ComparedSystem[], verdict: Verdict): string {
   if (verdict === "holds") return "no check failed unexpectedly.";
   const [first] = systems.flatMap((system) =>
     [
@@ -71,16 +71,4 @@ function explainVerdict(systems: readonly ComparedSystem[], verdict: Verdict): s
     ].map((text) => `${system.name} ${text}`),
   );
   return `${first!.replace(/\.$/, "")}.`;
-}
-
-export function renderVerdictLine(
-  systems: readonly ComparedSystem[],
-  unchecked: Comparison["unchecked"],
-  paint: Paint,
-): string {
-  const [verdict, caveat] = [decideComparison(systems), describeUnchecked(unchecked)];
-  // Without a sentence, an expectation that was not checked would read as the cause of the verdict.
-  const sentence =
-    verdict === "holds" && !caveat ? "" : ` — ${explainVerdict(systems, verdict)}${caveat}`;
-  return `verdict: ${paint.verdict[verdict](verdict)}${printable(sentence)}\n`;
 }

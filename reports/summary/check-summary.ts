@@ -1,24 +1,15 @@
 /** Summarizes the checks of a run, and shows in full those that did not end as expected. */
 
-import { survivalCheck } from "../../../properties/facts/losses.ts";
-import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
-import { capitalize } from "../../../properties/outcome/findings.ts";
-import { describeStanding, qualifyCheck } from "../../../properties/outcome/standing-text.ts";
-import { getCheckName } from "../../../properties/results/check-aliases.ts";
-import { getCaseLabel, getCheckLabel, isAllowedFailure } from "../../../properties/results/lead.ts";
-import type {
-  CaseResult,
-  PropertyResult,
-  RunResult,
-} from "../../../properties/results/run-result.ts";
-import type { SkipCause, SkippedCheck } from "../../../properties/results/verdict.ts";
-import {
-  countOf,
-  countText,
-  instantText,
-  lengthText,
-} from "../../../sim/parts/text/number-text.ts";
-import { indented, type Paint, renderParagraph, verdictSymbols } from "../../terminal/terminal.ts";
+import { survivalCheck } from "../../properties/facts/losses.ts";
+import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
+import { capitalize } from "../../properties/outcome/findings.ts";
+import { describeStanding, qualifyCheck } from "../../properties/outcome/standing-text.ts";
+import { getCheckName } from "../../properties/results/check-aliases.ts";
+import { getCaseLabel, getCheckLabel, isAllowedFailure } from "../../properties/results/lead.ts";
+import type { CaseResult, PropertyResult, RunResult } from "../../properties/results/run-result.ts";
+import type { SkipCause, SkippedCheck } from "../../properties/results/verdict.ts";
+import { countOf, countText, instantText, lengthText } from "../../sim/parts/text/number-text.ts";
+import type { FailedCheck } from "./layout.ts";
 
 const skipWordings: Readonly<Record<SkipCause | "long-wait", string>> = {
   "not-guaranteed": "not guaranteed here",
@@ -33,10 +24,10 @@ const classifySkip = ({ cause, needsLongWait }: SkippedCheck) =>
   needsLongWait ? "long-wait" : cause;
 
 /** For example, "17 checks passed, none skipped. Details: --verbose". */
-export function summarizeChecks({
-  cases,
-  limits = [],
-}: Pick<RunResult, "cases" | "limits">): string {
+export function summarizeChecks(
+  { cases, limits = [] }: Pick<RunResult, "cases" | "limits">,
+  hint = " Details: --verbose",
+): string {
   const all = [...limits, ...cases.flatMap(({ properties }) => properties)];
   const checks = all.filter((each) => !isAllowedFailure(each));
   const allowed = all.length - checks.length;
@@ -73,7 +64,7 @@ export function summarizeChecks({
     skipped.length === 0
       ? "none skipped"
       : `${countText(skipped.length)} skipped${reasons.length === 0 ? "" : ` (${reasons.join(", ")})`}`;
-  return `${[...results, skips].join(", ")}. Details: --verbose`;
+  return `${[...results, skips].join(", ")}.${hint}`;
 }
 
 /** Names the guarantee that held longest after its estimated deadline, if any was late. */
@@ -98,35 +89,31 @@ function listUnmeasured(result: CaseResult) {
 }
 
 /** A run that stops early leaves most checks undecided, which needs no list. */
-export function renderFailedChecks(
+export function listFailedChecks(
   result: RunResult,
-  paint: Paint,
-  width: number,
   isOmitted?: (check: PropertyResult) => boolean,
-): string {
-  const blocks = result.cases.flatMap((each) => {
+): readonly FailedCheck[] {
+  return result.cases.flatMap((each) => {
     const unexpected = each.properties.filter(({ expected, verdict }) => verdict !== expected);
     const failed = unexpected.filter(({ verdict }) => verdict === "broken");
     const scope = describeScope(result, each);
     const shown = (failed.length > 0 ? failed : unexpected.slice(0, 1)).filter(
       (check) => !isOmitted?.(check),
     );
-    return shown.map((check) => {
+    return shown.map((check): FailedCheck => {
       const verdict = check.verdict === "broken" ? "broken" : "unknown";
       const label = getCheckLabel(check, result.lead);
       const checkName = getCheckName(check.name);
       const name = label === checkName ? label : `${label} (${checkName})`;
-      const heading = `${verdictSymbols[verdict]} ${describeStatus(check)}: ${name}${scope}`;
+      const heading = `${describeStatus(check)}: ${name}${scope}`;
       const reason = formatReason(check);
       const texts =
         verdict === "broken" ? [`Expected: ${check.statement}`, `Found: ${reason}`] : [reason];
       const qualifier = describeStanding(check) ?? qualifyCheck(check, each);
       if (qualifier !== undefined) texts.push(`${capitalize(qualifier)}.`);
-      const body = texts.map((text) => indented(renderParagraph(text, width - 2)));
-      return renderParagraph(heading, width, paint.verdict[verdict]) + body.join("");
+      return { verdict, heading, texts };
     });
   });
-  return blocks.join("");
 }
 
 function describeStatus({ verdict }: PropertyResult): string {

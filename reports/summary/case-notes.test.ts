@@ -1,10 +1,10 @@
 import test from "ava";
-import { createRunScorecard } from "../../../properties/outcome/run-scorecard.ts";
-import type { RunResult } from "../../../properties/results/run-result.ts";
-import { sampleDrift } from "../../../reports/test/sample/recording.ts";
-import { memoryIo } from "../../memory-io.test-helper.ts";
-import { renderScorecardText } from "../../terminal/scorecard-text.ts";
-import { createPaint } from "../../terminal/terminal.ts";
+import { memoryIo } from "../../cli/memory-io.test-helper.ts";
+import { renderScorecardText } from "../../cli/terminal/scorecard-text.ts";
+import { createPaint } from "../../cli/terminal/terminal.ts";
+import { createRunScorecard } from "../../properties/outcome/run-scorecard.ts";
+import type { RunResult } from "../../properties/results/run-result.ts";
+import { sampleDrift } from "../test/sample/recording.ts";
 import { listCaseNotes } from "./case-notes.ts";
 
 const io = memoryIo({ directory: "/" });

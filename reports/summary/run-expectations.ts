@@ -1,21 +1,11 @@
-/** Selects the expectations that open a run that does not hold or has limits for CI, and their notes. */
+/** The rows and notes of the expectations that open a run. */
 
-import { describeAssumption } from "../../../properties/outcome/standing-text.ts";
-import { getCaseLabel, getCheckLabel } from "../../../properties/results/lead.ts";
-import { listCaseChecks } from "../../../properties/results/limit-results.ts";
-import type {
-  CaseResult,
-  PropertyResult,
-  RunResult,
-} from "../../../properties/results/run-result.ts";
-import {
-  createExpectationRow,
-  type ExpectationRow,
-  explainMeasuredValue,
-  renderExpectationRows,
-} from "../../terminal/expectation-rows.ts";
-import type { LabeledLine } from "../../terminal/layout.ts";
-import type { Paint } from "../../terminal/terminal.ts";
+import { describeAssumption } from "../../properties/outcome/standing-text.ts";
+import { getCaseLabel, getCheckLabel } from "../../properties/results/lead.ts";
+import { listCaseChecks } from "../../properties/results/limit-results.ts";
+import type { CaseResult, PropertyResult, RunResult } from "../../properties/results/run-result.ts";
+import { createExpectationRow, explainMeasuredValue } from "./expectation-rows.ts";
+import type { ExpectationRow, LabeledLine } from "./layout.ts";
 
 /** Every file has the check "serves-requests", which its author did not write. */
 const isOwn = ({ expectation, name }: PropertyResult): boolean =>
@@ -31,19 +21,17 @@ const listChecks = (run: RunResult, each: CaseResult): readonly PropertyResult[]
 export const isExplainedByRow = (check: PropertyResult): boolean =>
   isOwn(check) && (check.limit !== undefined || check.verdict === "unknown");
 
-const hasTable = ({ verdict, cases, limits }: RunResult): boolean =>
+/** The terminal omits the table of a run that holds, unless the run has limits for CI. */
+const hasTable = ({ verdict, cases, limits }: RunResult, showsMet: boolean): boolean =>
   limits !== undefined ||
-  (verdict !== "holds" && cases.some((it) => it.properties.some(isOwn) || it.evidence?.unchecked));
+  ((showsMet || verdict !== "holds") &&
+    cases.some((it) => it.properties.some(isOwn) || it.evidence?.unchecked));
 
 const formatPrefix = (run: RunResult, each: CaseResult): string =>
   run.cases.length > 1 ? `${getCaseLabel(run, each)}: ` : "";
 
-export const renderExpectations = (run: RunResult, paint: Paint, width: number): string =>
-  renderExpectationRows(
-    hasTable(run) ? run.cases.flatMap((each) => listRows(run, each)) : [],
-    paint,
-    width,
-  );
+export const listRunExpectations = (run: RunResult, showsMet = false): readonly ExpectationRow[] =>
+  hasTable(run, showsMet) ? run.cases.flatMap((each) => listRows(run, each)) : [];
 
 function listRows(run: RunResult, each: CaseResult): readonly ExpectationRow[] {
   const group = run.cases.length > 1 ? getCaseLabel(run, each) : undefined;
@@ -52,7 +40,7 @@ function listRows(run: RunResult, each: CaseResult): readonly ExpectationRow[] {
     const { steadyState } = unchecked.find((it) => it.name === check.name) ?? {};
     const outlook = steadyState ? `, but ${steadyState.duration ? "cannot" : "may not"} last` : "";
     const row = createExpectationRow(check, each, getCheckLabel(check, run.lead), group);
-    return { ...row, result: row.result + outlook };
+    return { ...row, result: row.result + outlook, isGuarantee: !isOwn(check) };
   });
   const skipped = unchecked
     .filter(({ steadyState }) => !steadyState)
@@ -69,7 +57,7 @@ function listRows(run: RunResult, each: CaseResult): readonly ExpectationRow[] {
 
 /** The `verdict:` line already says why an expectation was not checked or cannot last. */
 export function listExpectationNotes(run: RunResult): readonly LabeledLine[] {
-  if (!hasTable(run)) return [];
+  if (!hasTable(run, false)) return [];
   const notes = run.cases.flatMap((each) =>
     listCaseChecks(run, each)
       .filter(isExplainedByRow)

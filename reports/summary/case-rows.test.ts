@@ -1,10 +1,10 @@
 import test from "ava";
-import type { CaseFacts } from "../../../properties/results/case-facts.ts";
-import type { CaseResult } from "../../../properties/results/run-result.ts";
-import { count, createSampleCheck } from "../../../reports/test/sample/case.ts";
+import { createResult } from "../../cli/commands/run/sample-result.test-helper.ts";
+import { collapseSpaces } from "../../cli/commands/run/stored-run.test-helper.ts";
+import type { CaseFacts } from "../../properties/results/case-facts.ts";
+import type { CaseResult } from "../../properties/results/run-result.ts";
+import { count, createSampleCheck } from "../test/sample/case.ts";
 import { listCaseLines, listCaseRows } from "./case-rows.ts";
-import { createResult } from "./sample-result.test-helper.ts";
-import { collapseSpaces } from "./stored-run.test-helper.ts";
 
 const ms = (value: number) => ({ value, unit: "ms" });
 

@@ -1,9 +1,9 @@
 /** The notes below the scorecard of a run, which give causes and what its columns do not show. */
 
-import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
-import { describeAssumedValues } from "../../../properties/outcome/assumed-values.ts";
-import { examineCase } from "../../../properties/outcome/case-outcome.ts";
-import { listWarnings } from "../../../properties/outcome/case-warnings.ts";
+import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
+import { describeAssumedValues } from "../../properties/outcome/assumed-values.ts";
+import { examineCase } from "../../properties/outcome/case-outcome.ts";
+import { listWarnings } from "../../properties/outcome/case-warnings.ts";
 import {
   countFailures,
   describeOutages,
@@ -11,25 +11,25 @@ import {
   describeReadOutage,
   describeUnsent,
   formatOutageLength,
-} from "../../../properties/outcome/fact-text.ts";
-import { describeAssumedTimeout } from "../../../properties/outcome/finding-rows.ts";
-import { formatProblem } from "../../../properties/outcome/findings.ts";
+} from "../../properties/outcome/fact-text.ts";
+import { describeAssumedTimeout } from "../../properties/outcome/finding-rows.ts";
+import { formatProblem } from "../../properties/outcome/findings.ts";
 import {
   describeAssumedDelay,
   findAssumedDelay,
   lagSubjects,
-} from "../../../properties/outcome/lag-text.ts";
-import { findEarlyStop, toneSymbols } from "../../../properties/outcome/outcome.ts";
-import { describeThrottlingCauses } from "../../../properties/outcome/throttling-text.ts";
-import { listTopologyRows } from "../../../properties/outcome/topology-text.ts";
-import { listAuthoredNotes } from "../../../properties/results/authored-notes.ts";
-import { getCaseLabel } from "../../../properties/results/lead.ts";
-import { getMetrics, toStandardMetric } from "../../../properties/results/metric-aliases.ts";
-import type { RunResult } from "../../../properties/results/run-result.ts";
-import { describeStandIns } from "../../../reports/text/fault-descriptions.ts";
-import { countOf } from "../../../sim/parts/text/number-text.ts";
-import type { LabeledLine } from "../../terminal/layout.ts";
+} from "../../properties/outcome/lag-text.ts";
+import { findEarlyStop, toneSymbols } from "../../properties/outcome/outcome.ts";
+import { describeThrottlingCauses } from "../../properties/outcome/throttling-text.ts";
+import { listTopologyRows } from "../../properties/outcome/topology-text.ts";
+import { listAuthoredNotes } from "../../properties/results/authored-notes.ts";
+import { getCaseLabel } from "../../properties/results/lead.ts";
+import { getMetrics, toStandardMetric } from "../../properties/results/metric-aliases.ts";
+import type { RunResult } from "../../properties/results/run-result.ts";
+import { countOf } from "../../sim/parts/text/number-text.ts";
+import { describeStandIns } from "../text/fault-descriptions.ts";
 import { describeLateRecovery } from "./check-summary.ts";
+import type { LabeledLine } from "./layout.ts";
 
 /** The lines of one label are in this order. A problem is a loss, a wrong result or a stale read. */
 const noteRanks = {

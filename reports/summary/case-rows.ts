@@ -1,18 +1,18 @@
 /** The table of a run with one case: its requests, outage, losses, consistency and latency. */
 
-import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
-import { isPrecise } from "../../../properties/metrics/bounds.ts";
-import { measureText } from "../../../properties/metrics/measure-text.ts";
+import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
+import { isPrecise } from "../../properties/metrics/bounds.ts";
+import { measureText } from "../../properties/metrics/measure-text.ts";
 import {
   findMetricRecord,
   formatMetric,
   getMetricLabel,
   listScenarioMetrics,
-} from "../../../properties/metrics/metric-labels.ts";
-import { describeAssumedValues } from "../../../properties/outcome/assumed-values.ts";
-import { standardColumns } from "../../../properties/outcome/case-cells.ts";
-import { examineCase } from "../../../properties/outcome/case-outcome.ts";
-import { notLinearizable } from "../../../properties/outcome/consistency.ts";
+} from "../../properties/metrics/metric-labels.ts";
+import { describeAssumedValues } from "../../properties/outcome/assumed-values.ts";
+import { standardColumns } from "../../properties/outcome/case-cells.ts";
+import { examineCase } from "../../properties/outcome/case-outcome.ts";
+import { notLinearizable } from "../../properties/outcome/consistency.ts";
 import {
   describeDeniedRetries,
   describeOutages,
@@ -20,22 +20,18 @@ import {
   describePhases,
   describeReadOutage,
   describeRequests,
-} from "../../../properties/outcome/fact-text.ts";
-import {
-  describeAssumedTimeout,
-  listFindingRows,
-} from "../../../properties/outcome/finding-rows.ts";
-import { capitalize, lowerFirst } from "../../../properties/outcome/findings.ts";
-import { describeRecurrences } from "../../../properties/outcome/incidents.ts";
-import { findEarlyStop, type OutcomeEntry } from "../../../properties/outcome/outcome.ts";
-import type { CaseFacts, LeadershipFacts } from "../../../properties/results/case-facts.ts";
-import { getCaseLabel } from "../../../properties/results/lead.ts";
-import type { Measures } from "../../../properties/results/measure.ts";
-import { getMetrics } from "../../../properties/results/metric-aliases.ts";
-import type { CaseResult, RunResult } from "../../../properties/results/run-result.ts";
-import { countOf, countText, lengthText } from "../../../sim/parts/text/number-text.ts";
-import type { LabeledLine } from "../../terminal/layout.ts";
-import { type Field, labelFirst } from "../../terminal/terminal.ts";
+} from "../../properties/outcome/fact-text.ts";
+import { describeAssumedTimeout, listFindingRows } from "../../properties/outcome/finding-rows.ts";
+import { capitalize, lowerFirst } from "../../properties/outcome/findings.ts";
+import { describeRecurrences } from "../../properties/outcome/incidents.ts";
+import { findEarlyStop, type OutcomeEntry } from "../../properties/outcome/outcome.ts";
+import type { CaseFacts, LeadershipFacts } from "../../properties/results/case-facts.ts";
+import { getCaseLabel } from "../../properties/results/lead.ts";
+import type { Measures } from "../../properties/results/measure.ts";
+import { getMetrics } from "../../properties/results/metric-aliases.ts";
+import type { CaseResult, RunResult } from "../../properties/results/run-result.ts";
+import { countOf, countText, lengthText } from "../../sim/parts/text/number-text.ts";
+import { type Field, type LabeledLine, labelFirst } from "./layout.ts";
 
 /** These findings qualify the whole result, so they become notes. */
 const noteRows = ["timeout", "assumed", "clients"];
@@ -220,7 +216,9 @@ function listLatencies(metrics: Measures): readonly Field[] {
       .map((period) => [format(`${capitalize(period)}FaultsP99`), period])
       .filter(([p99]) => p99 !== undefined)
       .map(([p99, period], index) => `${p99} ${period}${index === 0 ? " faults" : ""}`);
-    const overall = `p50 ${format("P50")}, p99 ${format("P99")}, max ${format("Max")}`;
+    const overall = ["P50", "P99", "Max"]
+      .flatMap((suffix) => (format(suffix) ? `${suffix.toLowerCase()} ${format(suffix)}` : []))
+      .join(", ");
     // Cassandra's QUORUM is not linearizable, but its users do not call it an eventual read.
     const name = kind === "eventualRead" && !metrics.strongReadLatencyP50 ? "read" : label;
     return [

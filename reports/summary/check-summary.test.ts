@@ -1,17 +1,18 @@
 import test from "ava";
-import type { CaseResult, PropertyResult } from "../../../properties/results/run-result.ts";
-import { createSampleCheck } from "../../../reports/test/sample/case.ts";
-import { simulate } from "../../../scenarios/engine/testing/simulate.ts";
-import { parseScenario } from "../../../scenarios/scenario-file/scenario-file.ts";
-import type { SimTime } from "../../../sim/kernel/time.ts";
+import { createResult, plainPaint } from "../../cli/commands/run/sample-result.test-helper.ts";
+import { collapseSpaces } from "../../cli/commands/run/stored-run.test-helper.ts";
+import { renderTable } from "../../cli/terminal/layout.ts";
+import type { CaseResult, PropertyResult } from "../../properties/results/run-result.ts";
+import { simulate } from "../../scenarios/engine/testing/simulate.ts";
+import { parseScenario } from "../../scenarios/scenario-file/scenario-file.ts";
+import type { SimTime } from "../../sim/kernel/time.ts";
+import { createSampleCheck } from "../test/sample/case.ts";
 import {
   describeLateRecovery,
   formatReason,
-  renderFailedChecks,
+  listFailedChecks,
   summarizeChecks,
 } from "./check-summary.ts";
-import { createResult, plainPaint } from "./sample-result.test-helper.ts";
-import { collapseSpaces } from "./stored-run.test-helper.ts";
 
 const createCheck = (name: string, rest: Partial<PropertyResult> = {}): PropertyResult =>
   createSampleCheck(name, "history", `The statement of ${name}.`, {
@@ -26,7 +27,7 @@ const undecided = createCheck("undecided", { verdict: "unknown" });
 const survived = createCheck("survived", { expected: "broken" });
 
 const render = (...cases: Partial<CaseResult>[]): string =>
-  renderFailedChecks(createResult(...cases), plainPaint, 100);
+  renderTable({ failedChecks: listFailedChecks(createResult(...cases)) }, plainPaint, 100);
 
 test("the summary counts each check of each case once", (t) => {
   t.is(

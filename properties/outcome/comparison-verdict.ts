@@ -1,0 +1,12 @@
+import type { ComparedSystem } from "../results/comparison-result.ts";
+import { type Verdict, worstVerdict } from "../results/verdict.ts";
+
+/** Returns the worst verdict of the columns' runs. */
+export const decideComparison = (systems: readonly ComparedSystem[]): Verdict =>
+  worstVerdict(
+    systems.flatMap(({ broken, undecided, expectations = [] }): Verdict[] => [
+      broken.length > 0 ? "broken" : "holds",
+      undecided ? "unknown" : "holds",
+      ...expectations.map(({ verdict }) => verdict),
+    ]),
+  );

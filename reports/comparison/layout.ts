@@ -1,0 +1,88 @@
+/** The layout of a comparison on one seed. */
+
+import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
+import { listAssumptionNotes } from "../../properties/outcome/assumed-values.ts";
+import { getColumnResult } from "../../properties/outcome/column-result.ts";
+import { decideComparison } from "../../properties/outcome/comparison-verdict.ts";
+import { capitalize } from "../../properties/outcome/findings.ts";
+import { isMarkedRow } from "../../properties/outcome/scorecard.ts";
+import { formatComparisonSetup } from "../../properties/outcome/setup-line.ts";
+import type { ComparedSystem, Comparison } from "../../properties/results/comparison-result.ts";
+import { groupBy } from "../../sim/parts/collections/group-by.ts";
+import { type LabeledLine, listSetupLine, type ResultLayout, toNote } from "../summary/layout.ts";
+import { describeStandIns } from "../text/fault-descriptions.ts";
+import { createBriefTable } from "./brief-table.ts";
+import { wasPartitioned } from "./cap-groups.ts";
+import {
+  describeInapplicableFaults,
+  listFurtherViolations,
+  listSetupWarnings,
+} from "./column-text.ts";
+import { listCheckNotes, listExpectationRows } from "./expectation-text.ts";
+import { createScorecard } from "./scorecard.ts";
+
+interface ComparisonLayoutOptions {
+  /** Leaves out the notes that the terminal's details have. */
+  readonly verbose?: boolean | undefined;
+  /** A page has strips, and also lists expectations that were all met. */
+  readonly isPage?: boolean;
+}
+
+/** Also returns the main table, and a table of the columns that it omits if there are any. */
+export function createComparisonLayout(
+  comparison: Comparison,
+  { verbose, isPage }: ComparisonLayoutOptions,
+) {
+  const { systems, notes = [] } = comparison;
+  const scorecard = createScorecard(comparison);
+  const { table, omitted, listNotes } = createBriefTable(scorecard, comparison, isPage);
+  const verdict = decideComparison(systems);
+  const sharedNotes = [
+    ...(verbose ? scorecard.notes : scorecard.warnings),
+    ...[...notes, describeInapplicableFaults(systems) ?? []]
+      .flat()
+      .map((it) => `${capitalize(it)}.`),
+    ...listAssumptionNotes(systems.map(({ name, sample }) => ({ ...sample?.facts, label: name }))),
+  ];
+  if (systems.filter(wasPartitioned).some(servesAfterHealing))
+    sharedNotes.push('"Not served" means failed, or still waiting when the partition ended.');
+  if (verdict === "holds" && table.rows.some(isMarkedRow))
+    sharedNotes.push("The results with ✖ violate no guarantee at these settings.");
+  const expectations = verdict === "holds" && !isPage ? [] : listExpectationRows(systems);
+  const layout = {
+    answer: scorecard.headline,
+    tables: [
+      { expectations },
+      verbose ? { ...table, requiredColumns: table.columns.length } : table,
+    ],
+    lines: [
+      ...listSetupLine(formatComparisonSetup(comparison)),
+      ...mergeNotes(systems, (it) => listCheckNotes(it, expectations.length > 0 && !verbose)),
+      ...mergeNotes(systems, (system) => [
+        ...describeStandIns(system.setup?.faults),
+        ...listNotes(system),
+        ...(verbose ? [] : [...listFurtherViolations(system), ...listSetupWarnings(system)]),
+      ]),
+      ...sharedNotes.map(toNote),
+    ],
+  } satisfies ResultLayout;
+  return { layout, table, omitted, verdict };
+}
+
+const servesAfterHealing = (system: ComparedSystem): boolean =>
+  getCaseFacts(getColumnResult(system)).sides!.some(({ servedAfterHeal }) => servedAfterHeal);
+
+/** Systems with the same note share a line. */
+export function mergeNotes<System extends { readonly name: string }>(
+  systems: readonly System[],
+  listNotes: (system: System) => readonly string[],
+): readonly LabeledLine[] {
+  const notes = systems.flatMap((system) =>
+    [...new Set(listNotes(system))].map((text) => ({ name: system.name, text })),
+  );
+  return [...groupBy(notes, ({ text }) => text)].map(([text, group]) => {
+    const isShared = group.length === systems.length && group.length > 2;
+    const subject = isShared ? "every database" : group.map(({ name }) => name).join(", ");
+    return ["note", `${subject}: ${text}`];
+  });
+}

@@ -1,0 +1,27 @@
+/** The styles of a result's tables and notes. On a phone, each row of a table becomes a card. */
+
+export const summaryStyle = `
+.scorecard{line-height:1.3;font-size:14px;margin-top:8px}
+.scorecard :is(th,td){padding:3px 0 3px 14px;border:0;vertical-align:middle;overflow-wrap:break-word;white-space:normal}.scorecard tr>:first-child{padding-left:0}
+.scorecard thead th{font-size:12.5px;vertical-align:bottom;border-bottom:1px solid var(--faint)}.scorecard tbody th{color:var(--ink);max-width:420px;min-width:130px}.scorecard tbody th span,.scorecard .under{font-weight:400}
+.scorecard tbody tr:not(.group)>*{border-bottom:1px solid var(--hair)}.scorecard .group th{padding-top:10px;font-size:15px;font-weight:400}.scorecard .group b{font-weight:650}
+.scorecard b{font-weight:400}.scorecard .is-bad b,.tinted .is-degraded b{font-weight:650}.scorecard :is(.is-good,.is-absent,.is-unknown){color:var(--soft)}.scorecard .is-bad{color:var(--failed)}
+.scorecard details{margin:0;font-size:inherit}.scorecard .under{font-size:12px}.scorecard td>details:not(.under)>summary{color:inherit;list-style:none}.scorecard td summary:hover{text-decoration:underline}.scorecard code{display:block;overflow-wrap:anywhere;color:var(--ink)}
+.tinted{border-collapse:separate;border-spacing:3px 2px}.tinted td{padding-right:10px;border-radius:3px}.scorecard.tinted tbody tr>*{border:0}
+.tinted .is-degraded,i.is-degraded{background:var(--unknown-soft)}.tinted .is-transient,i.is-transient{background:var(--unknown-tint)}.tinted .is-bad,i.is-bad{background:var(--failed-soft);color:var(--ink)}.tinted td .under,.tinted .under summary{color:inherit}
+.in-cell{position:relative;height:22px}.in-cell i{position:absolute;top:0;bottom:0}.scorecard td:has(.strip,.spread){width:19%;min-width:130px}.scorecard td:has(.spread){width:26%;padding-right:12px}.scorecard tfoot td{padding-top:1px}.scorecard:has(.spread) tfoot td{padding-right:12px}
+.in-cell.bar{height:8px;margin:2px 0;min-width:56px;background:var(--grid)}.bar .amount{min-width:2px;background:var(--ok-fill)}.is-degraded .bar .amount{background:var(--throttled)}.is-bad .bar .amount{background:var(--failed)}
+.strip svg{min-width:0;height:100%;shape-rendering:crispEdges}:is(.strip,.sample) .served{fill:var(--ok-fill);background:var(--ok-fill)}:is(.strip,.sample) .stale{fill:var(--stale);background:var(--stale)}:is(.strip,.sample) .unserved{fill:var(--unserved);background:var(--unserved)}
+.spread .bound,.sample .bound{top:7px;height:8px;background:var(--ok-soft)}.in-cell .range{top:10px;height:2px;background:var(--ok-fill)}:is(.spread,.sample) .run{top:7px;width:8px;height:8px;margin-left:-4px;border-radius:50%;background:var(--ok);opacity:.55}
+:is(.spread,.sample) .median{top:3px;bottom:3px;width:2px;margin-left:-1px;background:var(--ink)}:is(.spread,.sample) .limit{top:1px;bottom:-3px;width:0;border-left:2px dashed var(--failed)}
+.in-cell.axis{display:flex;justify-content:space-between;gap:8px;align-items:flex-end;font-size:12px;color:var(--soft);white-space:nowrap}:is(.axis,.sample) .fault{height:4px;min-width:2px;background:var(--soft)}
+.key-list.cell-key{margin:4px 0 0;gap:2px 16px}.sample{display:flex;align-items:center;justify-content:center;width:16px;height:14px}.sample i{width:16px;height:12px;margin:0!important}.sample :is(.is-degraded,.is-transient,.is-bad,.is-plain){outline:1px solid var(--faint)}
+.expectations{width:auto;min-width:min(100%,620px)}.expectations td:last-child{white-space:nowrap}
+.fields{display:grid;grid-template-columns:fit-content(34%) minmax(0,1fr);gap:1px 16px;margin-top:10px;font-size:14px;line-height:1.4}.fields dt{grid-column:1;color:var(--soft)}.fields dd{grid-column:2;overflow-wrap:anywhere}.scrollable>.fields{margin-top:8px;font-size:13px;color:var(--soft)}
+@media screen and (min-width:1000px){.scrollable{max-height:200px;overflow-y:auto}#cases .wide:has(tr:nth-child(13)):not(:has(.tinted,.strip,.spread)){max-height:360px;overflow-y:auto}#cases thead{position:sticky;top:0;z-index:1;background:var(--paper)}.summary-parts:not(:has(.wide)):has(>.fields){columns:2;column-gap:40px}.summary-parts>*{break-inside:avoid}}
+.failed-check{margin-top:10px;font-size:14px;line-height:1.4;overflow-wrap:anywhere}.failed-check .badge{flex:initial;align-items:baseline;white-space:normal}.scorecard-notes{margin-top:4px}
+@media screen and (max-width:700px){.scorecard tbody th{max-width:none;overflow-wrap:anywhere}.scorecard:not(.expectations),.scorecard:not(.expectations) :is(tbody,tfoot){display:block;width:auto}.scorecard:not(.expectations) :is(thead,.is-absent,tfoot td:empty){display:none}
+.scorecard:not(.expectations) tr{display:grid;grid-template-columns:repeat(2,minmax(0,1fr));gap:3px 12px;margin-top:12px}.scorecard:not(.expectations) tr>*{width:auto!important;padding-left:0;border:0!important}.scorecard.tinted tr>td{padding-left:8px}.scorecard tbody th,.scorecard [colspan],.scorecard td:has(.spread),.scorecard:has(.spread) tfoot td{grid-column:1/-1}
+.scorecard:not(.expectations) td[data-heading]::before{content:attr(data-heading);display:block;font-size:12px;color:var(--soft)}.scorecard.tinted td[data-heading]::before{color:inherit}.expectations{font-size:13px}.expectations tbody th{min-width:0}.expectations td:last-child{white-space:normal}}
+@media print{.scorecard tbody th{overflow-wrap:anywhere}.scorecard,.fields,.failed-check{font-size:11px}.scrollable>.fields{font-size:10px}}
+`;

@@ -1,0 +1,56 @@
+/** The layout of a run below its question, up to the tally of its checks. */
+
+import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
+import { isLesson } from "../../properties/outcome/expectations.ts";
+import { createRunScorecard } from "../../properties/outcome/run-scorecard.ts";
+import { formatRunSetup } from "../../properties/outcome/setup-line.ts";
+import type { RunResult } from "../../properties/results/run-result.ts";
+import { addBars } from "./bars.ts";
+import { listCaseNotes, listRunNotes } from "./case-notes.ts";
+import { listCaseLines, listCaseRows } from "./case-rows.ts";
+import { listFailedChecks, summarizeChecks } from "./check-summary.ts";
+import { listSetupLine, type ResultLayout, type ResultTable, toNote } from "./layout.ts";
+import { isExplainedByRow, listExpectationNotes, listRunExpectations } from "./run-expectations.ts";
+
+interface RunLayoutOptions<Block> {
+  readonly isVerbose?: boolean | undefined;
+  /** A page has bars, and also lists the expectations of a run that holds. */
+  readonly isPage?: boolean;
+  /** These follow the table of results, such as the run's inputs and its bill. */
+  readonly tables?: readonly (ResultTable | NoInfer<Block>)[];
+  readonly notes?: readonly string[];
+  /** Whether the on-demand price applies to the run's table. */
+  readonly showsPrice: boolean;
+  /** The answer of a demonstration describes its voters and joins itself. */
+  readonly omitsTopology?: boolean | undefined;
+}
+
+export function createRunLayout<Block = never>(
+  result: RunResult,
+  options: RunLayoutOptions<Block>,
+): ResultLayout<Block> {
+  const { showsPrice, isVerbose = false, isPage = false, tables = [], notes = [] } = options;
+  const first = result.cases[0]!;
+  const scorecard =
+    result.cases.length > 1 || result.baseline ? createRunScorecard(result) : undefined;
+  const expectations = listRunExpectations(result, isPage && !isLesson(result));
+  const isOmitted = expectations.length > 0 && !isVerbose ? isExplainedByRow : undefined;
+  return {
+    answer: result.explanation,
+    tables: [
+      { expectations },
+      { failedChecks: listFailedChecks(result, isOmitted) },
+      (isPage && scorecard ? addBars(scorecard, result) : scorecard) ??
+        listCaseRows(result, getCaseFacts(first), showsPrice, isVerbose),
+      ...tables,
+    ],
+    lines: [
+      ...listSetupLine(formatRunSetup(result, isVerbose ? "full" : "usual")),
+      ...listRunNotes(result),
+      ...(scorecard ? listCaseNotes(result, options.omitsTopology) : listCaseLines(first)),
+      ...[...(scorecard?.notes ?? []), ...notes].map(toNote),
+      ...listExpectationNotes(result),
+    ],
+    hints: [summarizeChecks(result, isPage ? "" : undefined)],
+  };
+}

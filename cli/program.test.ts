@@ -49,7 +49,7 @@ const usageErrors: readonly (readonly [line: string, sentence: string | RegExp])
   ],
   [
     "run al-well",
-    'unknown scenario "al-well": did you mean all-well? `quorate list --all` shows all 7',
+    'unknown scenario "al-well": did you mean all-well? `quorate list al well` shows 1 matching scenario',
   ],
   [
     "run zzz",

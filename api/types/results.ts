@@ -9,7 +9,7 @@ export type {
   YearlyDowntime,
   ZoneImpact,
 } from "../../properties/fault-matrix/matrix-types.ts";
-export type { ScorecardCell } from "../../properties/outcome/scorecard.ts";
+export type { CellPicture, ScorecardCell } from "../../properties/outcome/scorecard.ts";
 export type {
   BilledCapacity,
   Bills,

@@ -104,7 +104,7 @@ function compileProject(t: ExecutionContext, files: Readonly<Record<string, stri
   return { configFile, declarations };
 }
 
-test("every type that a public signature mentions is exported and documented", (t) => {
+test("every type that a public signature mentions is exported and documented [check]", (t) => {
   const { configFile, declarations } = compileProject(t, {
     "hidden.ts": `import type { Step } from "quorate";
       interface Inner { step: Step }
@@ -148,7 +148,7 @@ const at = { address: toAddress("a"), machine: "a", setup: {} };
 [place({ ...at, role: leader })].push(place({ ...at, role: proxy }));
 `;
 
-test("the protocol guide and the templates compile strictly, without casts or any", (t) => {
+test("the protocol guide and the templates compile strictly, without casts or any [check]", (t) => {
   const files = {
     ...readProtocolGuide().files,
     "topics.ts": readFileSync(join(root, "docs/example/topics.ava.ts"), "utf8"),
@@ -167,7 +167,7 @@ test("the protocol guide and the templates compile strictly, without casts or an
   });
 });
 
-test("descriptions are typed and documented, also with a second copy of fast-check", (t) => {
+test("descriptions are typed and documented, also with a second copy of fast-check [check]", (t) => {
   const files = Object.entries(typedPrograms).map(([name, text]) => [`${name}.ts`, text]);
   const { configFile } = compileProject(t, Object.fromEntries(files));
   inspectProject(configFile, (project) => {

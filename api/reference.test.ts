@@ -2,14 +2,14 @@ import { readFileSync, writeFileSync } from "node:fs";
 import test from "ava";
 import { formatApiReference } from "./reference.test-helper.ts";
 
-test("the API reference matches the source [golden]", (t) => {
+test("the API reference matches the source [golden] [check]", (t) => {
   const file = new URL("../docs/generated/api.md", import.meta.url);
   const page = formatApiReference();
   if (process.env.UPDATE_GOLDEN === "1") writeFileSync(file, page);
   t.is(readFileSync(file, "utf8"), page, "run `npm run golden`");
 });
 
-test("the API reference declares every value of every entry point", async (t) => {
+test("the API reference declares every value of every entry point [check]", async (t) => {
   const page = formatApiReference();
   const isDeclared = (name: string) =>
     new RegExp(`^(const |(async )?function |class |\\| \`)${name}\\b`, "m").test(page);

@@ -43,7 +43,7 @@ test("request logs and CloudWatch metrics are read from text", (t) => {
   t.is(tools.readLogText(tools.metricsAsLog(metrics, {}).pieces).times.length, 60);
 });
 
-test("advice finds that on-demand mode stops the throttling of a small table", (t) => {
+test("advice finds that on-demand mode stops the throttling of a small table [check]", (t) => {
   const { asItIs, cures } = tools.adviseOnCapacity({
     table: tools.parseTable(template, { name: "orders" }).described,
     load: { rate: "30/s", writes: "1", length: "6s" },
@@ -52,7 +52,7 @@ test("advice finds that on-demand mode stops the throttling of a small table", (
   t.is(cures.find(({ flags }) => "onDemand" in flags)?.served, asItIs.requests);
 });
 
-test("a run is exported in every format", (t) => {
+test("a run is exported in every format [check]", (t) => {
   const options = { seed: 1, changes: {}, mode: "fast", record: true } as const;
   const { recording, traces } = runScenario(shortenScenario(myTable, seconds(1)), options);
   for (const format of [tools.jepsenEdn, tools.elle, tools.porcupine]) {

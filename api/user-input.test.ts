@@ -29,7 +29,7 @@ function listWarnings(run: () => unknown): string {
 }
 
 for (const name of coreScenarios)
-  test(`the recipe for random faults runs them in every case of ${name}`, async (t) => {
+  test(`the recipe for random faults runs them in every case of ${name} [check]`, async (t) => {
     const topic = (await import(`../scenarios/catalog/generated/${name}.generated.ts`)).default;
     const schedules = q.randomFaults(topic, { intensity: 3 }).filter((it) => it.length > 0);
     const [faults] = fc.sample(schedules, { seed: 1, numRuns: 1 });
@@ -41,7 +41,7 @@ for (const name of coreScenarios)
     t.notThrows(() => q.everyScenarioHolds(drawn, { runs: 1 }));
   });
 
-test("under drawn faults, a topic still fails a requirement of the user", (t) => {
+test("under drawn faults, a topic still fails a requirement of the user [check]", (t) => {
   const limit = q.holds(q.metricWithin("writeLatencyP99", { max: q.us(1) }));
   const cases = leaderElection.cases.map((each) => ({ ...each, expect: [limit] }));
   const drawn = q
@@ -106,7 +106,7 @@ test("a change of both the scenario and its cases is accepted", (t) => {
   t.deepEqual(acceptScenario({ ...leaderElection, faults: [], cases }).cases, cases);
 });
 
-test("every built-in scenario is accepted as it is", async (t) => {
+test("every built-in scenario is accepted as it is [check]", async (t) => {
   const scenarios = new URL("../scenarios/catalog/", import.meta.url);
   for (const each of await loadAllScenarios({ scenarios }))
     t.is(acceptScenario(each).cases, each.cases, each.name);
@@ -152,7 +152,7 @@ test("a check that would not run is refused", (t) => {
   t.is([check, check].map(q.holds).length, 2);
 });
 
-test("everySeedHolds runs a file's vary and seeds", async (t) => {
+test("everySeedHolds runs a file's vary and seeds [check]", async (t) => {
   const keys = {
     vary: { "workload.rate": [15, 150] },
     expect: { metrics: { requests: { max: 200 } } },

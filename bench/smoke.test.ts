@@ -2,8 +2,12 @@ import test from "ava";
 import { type BenchmarkResult, isReached } from "./benchmark.ts";
 import { benchmarks } from "./benchmarks.ts";
 
+const quickNames =
+  /^(hold|as-run|dynamo|cassandra|mongodb|relational|ring|trace|expressions|check-(window|stored))$/;
+
 for (const benchmark of benchmarks) {
-  const tag = benchmark.name === "report" ? " [needs chromium]" : "";
+  const tier = quickNames.test(benchmark.name) ? "" : " [slow]";
+  const tag = benchmark.name === "report" ? " [needs chromium]" : tier;
   test(`the benchmark ${benchmark.name} produces finite results${tag}`, async (t) => {
     const figures = await benchmark.run({ repetitions: 1, share: 0.01 });
     t.true(figures.length > 0);

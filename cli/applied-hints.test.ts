@@ -53,7 +53,7 @@ test("a hint says when the file already has the key", async (t) => {
   );
 });
 
-test("a hint names the scenario's own path, also inside its cases", async (t) => {
+test("a hint names the scenario's own path, also inside its cases [slow]", async (t) => {
   for (const [name, path, value, hint] of [
     ["hot-partition-throttling", "itemBytes", "2KB", "workload.itemBytes"],
     ["leader-election", "faults.0.for", "2s", "cases.0.faults.0.for"],
@@ -77,7 +77,7 @@ test("a hint names a table's path only if the scenario has such a table", async 
     t.is(findHint(await findError(name!, { wcu: "9" }, text)), hint, text);
 });
 
-test("in a scenario that is written in code, a hint names the flag for a path", async (t) => {
+test("in a scenario that is written in code, a hint names the flag for a path [slow]", async (t) => {
   const { type } = createTestCli(t);
   const run = (...flags: string[]) => type("run", "all-well", "--no-report", ...flags);
   t.is(findHint((await run("--set", "rate=5/s")).err), "--rate, or --vary workload.rate");
@@ -133,7 +133,7 @@ function replaceKey(path: readonly string[], replacement: JsonObject): string {
   return JSON.stringify(copy);
 }
 
-test("the hint for a misspelled, dotted or misplaced key removes its error", async (t) => {
+test("the hint for a misspelled, dotted or misplaced key removes its error [slow]", async (t) => {
   t.is(await findError("f.yaml", {}, JSON.stringify(file)), "");
   const hints = [];
   for (const [seed, [path, value]] of listValues(file).entries()) {
@@ -158,7 +158,7 @@ test("the hint for a misspelled, dotted or misplaced key removes its error", asy
   assertMostHaveHints(t, hints);
 });
 
-test("the hints for a misspelled or shortened path lead to a valid one", async (t) => {
+test("the hints for a misspelled or shortened path lead to a valid one [slow]", async (t) => {
   const text = JSON.stringify(file);
   const hints = [];
   for (const [seed, [path, value]] of listValues(file).entries()) {
@@ -178,7 +178,7 @@ test("the hints for a misspelled or shortened path lead to a valid one", async (
   assertMostHaveHints(t, hints);
 });
 
-test("the hint for a misspelled flag removes its error", async (t) => {
+test("the hint for a misspelled flag removes its error [slow]", async (t) => {
   const { directory, type } = createTestCli(t);
   const hints = [];
   // These commands would start a process or a connection if they ignored the last flag.

@@ -91,7 +91,7 @@ test("the module loads if the cache cannot be written", (t) => {
   t.deepEqual([run(), run()].flat(), [41, "cold", 41, "cold"]);
 });
 
-test("each set of V8 flags has its own cache, and a changed flag prevents saving", (t) => {
+test("each set of V8 flags has its own cache, and a changed flag prevents saving [slow]", (t) => {
   const { file } = createModule(t);
   const loader = toCompiledUrl(new URL("code-cache.ts", import.meta.url).href);
   const isWarm = (flags: readonly string[], beforeSave = ""): string => {

@@ -53,7 +53,7 @@ const banned: readonly (readonly [pattern: RegExp, instead: string, except?: Reg
 ];
 
 for (const [pattern, instead, except] of banned) {
-  test(`no file in the deterministic folders matches ${pattern.source}; use instead: ${instead}`, (t) => {
+  test(`no file in the deterministic folders matches ${pattern.source}; use instead: ${instead} [check]`, (t) => {
     const found = pure
       .filter((file) => except === undefined || !except.test(file))
       .flatMap((file) =>
@@ -121,7 +121,7 @@ const proseSearch = new RegExp(
   `${prose}\\??\\.(?:includes|startsWith|endsWith|match|matchAll|search|indexOf|split)\\(|\\.(?:test|exec)\\([\\w.]*${prose}\\)`,
 );
 
-test("no code searches our own notes or error messages; add a field to the note or error", (t) => {
+test("no code searches our own notes or error messages; add a field to the note or error [check]", (t) => {
   const found = [...pure, ...["aws", "api", "cli"].flatMap(filesUnder)].filter((file) =>
     proseSearch.test(withoutComments(readFileSync(root + file, "utf8"))),
   );

@@ -13,7 +13,7 @@ faults:
 duration: 1s
 `;
 
-test("the terminal, the report and the trace spell Regions as the file does", async (t) => {
+test("the terminal, the report and the trace spell Regions as the file does [slow]", async (t) => {
   const { type, directory } = createTestCli(t);
   writeFileSync(`${directory}/regions.yaml`, file);
   const run = await type("run", "regions.yaml", "--seed", "1", "--out", "run");

@@ -32,14 +32,14 @@ const findExample = (text: string): string =>
     .split(/```\w*\n/)
     .find((block) => block.includes(text))!;
 
-test("the guide shows the failure of its first property", (t) => {
+test("the guide shows the failure of its first property [slow]", (t) => {
   const { directory, run } = consumer(t);
   writeFileSync(join(directory, "first.js"), findExample("after pauses").replace('"12s"', '"1s"'));
   const printed = run("first.js").printed.replaceAll(/^ {4}/gm, "");
   t.true(printed.includes(findExample("# Save as")), printed);
 });
 
-test("each false property shrinks to at most two faults, in a file on which run fails", async (t) => {
+test("each false property shrinks to at most two faults, in a file on which run fails [slow]", async (t) => {
   const { directory, run } = consumer(t);
   writeFileSync(join(directory, "suite.js"), toProgram(suite));
   const { status, printed } = run("suite.js");
@@ -70,7 +70,7 @@ test("the guides teach no property that passes on a metric's value or an unknown
     t.notRegex(text, /metrics\.\w+ [<>]|verdict !== "broken"/);
 });
 
-test("the recipe for fc.property fails on an unknown run, and shrinks a broken one to a broken one", async (t) => {
+test("the recipe for fc.property fails on an unknown run, and shrinks a broken one to a broken one [slow]", async (t) => {
   const { directory, run } = consumer(t);
   const cli = createTestCli(t);
   for (const [text, replacement, code] of [
@@ -88,7 +88,7 @@ test("the recipe for fc.property fails on an unknown run, and shrinks a broken o
   }
 });
 
-test("a copy of the example finds Quorate around it, and never on the npm registry", (t) => {
+test("a copy of the example finds Quorate around it, and never on the npm registry [slow]", (t) => {
   t.notRegex(read("docs/example/package.json"), /"quorate"/);
   const findFrom = (parent: string) => {
     const cwd = join(parent, "docs/example");
@@ -116,7 +116,7 @@ test("--seed overrides the seed of a file", async (t) => {
   t.deepEqual([await getSeed(), await getSeed("--seed", "8")], [7, 8]);
 });
 
-test("the README's property passes, and fails with a bound of 1 s", (t) => {
+test("the README's property passes, and fails with a bound of 1 s [slow]", (t) => {
   const [, code = ""] = /```js\n(\/\/ failover.test.mjs.*?)```/s.exec(read("README.md")) ?? [];
   const { directory, run } = consumer(t);
   const runCode = (text: string) => {

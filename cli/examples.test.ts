@@ -34,7 +34,7 @@ for (const words of [
   ["site"],
   ["completion"],
 ]) {
-  test(`the examples in quorate ${[...words, "--help"].join(" ")} match the actual output`, async (t) => {
+  test(`the examples in quorate ${[...words, "--help"].join(" ")} match the actual output [check]`, async (t) => {
     const { out } = await createTestCli(t).type(...words, "--help-all");
     t.true((await runExamples(t, withScenarios(t), out, 2)) > 0);
   });
@@ -56,14 +56,15 @@ for (const page of readdirSync(new URL("../docs/", import.meta.url))) {
   if (!page.endsWith(".md") || testedElsewhere.includes(page)) continue;
   const text = readDoc(page);
   if (listCommands(text).length > 0)
-    test(`the examples in docs/${page} match the actual output`, (t) => checkExamples(t, text));
+    test(`the examples in docs/${page} match the actual output [check]`, (t) =>
+      checkExamples(t, text));
 }
 
 const [, ...transcripts] = readFileSync(new URL("transcripts.md", import.meta.url), "utf8").split(
   "\n## ",
 );
 for (const transcript of transcripts) {
-  test(`transcript: ${transcript.split("\n")[0]}`, (t) => checkExamples(t, transcript));
+  test(`transcript: ${transcript.split("\n")[0]} [check]`, (t) => checkExamples(t, transcript));
 }
 
 test("the command of every common question has a transcript", (t) => {

@@ -126,7 +126,7 @@ test("at most eight combinations are refused", (t) => {
 });
 
 for (const [name, { shared, keys, flags, refusals = {} }] of Object.entries(features)) {
-  test.serial(`no entry point ignores ${name}`, async (t) => {
+  test.serial(`no entry point ignores ${name} [slow]`, async (t) => {
     t.timeout(600_000);
     if (!outputsWithoutFeature.has(shared))
       outputsWithoutFeature.set(shared, await runCommands(prepare(t, { ...base, ...shared })));

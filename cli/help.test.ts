@@ -6,7 +6,7 @@ import { isHelpRequest } from "./program-loader.ts";
 
 const listFlags = (help: string): readonly string[] => help.match(/(?<=^ {2}--)[\w-]+/gm) ?? [];
 
-test("each command's help fits one screen, and --help-all has every option", async (t) => {
+test("each command's help fits one screen, and --help-all has every option [slow]", async (t) => {
   const { type } = createTestCli(t);
   for (const { name, mainOptions, load } of commands) {
     const { out } = await type(name, "--help");

@@ -39,7 +39,7 @@ test("a first guess at a scenario file gets all of its corrections at once", asy
   for (const [index, pattern] of expected.entries()) t.regex(lines[index]!, pattern);
 });
 
-test("an unknown word gets its synonym or a next step, and nothing unrelated", async (t) => {
+test("an unknown word gets its synonym or a next step, and nothing unrelated [slow]", async (t) => {
   const { type } = createUser(t, {
     "a.yaml": "systems: dynamodb\nsettings: {N: 5}",
     "b.yaml": "systems: dynamo",
@@ -66,7 +66,7 @@ test("an unknown word gets its synonym or a next step, and nothing unrelated", a
   }
 });
 
-test("N, R, W and --duration give the same runs as the other names", async (t) => {
+test("N, R, W and --duration give the same runs as the other names [slow]", async (t) => {
   const { type, write } = createUser(t);
   const hash = async (system: string, flags = "") => {
     write("a.yaml", `${brief}\nsystems: ${system}`);

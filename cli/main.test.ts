@@ -25,7 +25,7 @@ const quorate = (directory: string, ...words: readonly string[]): Promise<Ended>
 
 const emptyFolder = (): string => mkdtempSync(join(tmpdir(), "quorate-main-"));
 
-test("a separate process gives the same fingerprint and writes to its working directory", async (t) => {
+test("a separate process gives the same fingerprint and writes to its working directory [slow]", async (t) => {
   const directory = emptyFolder();
   t.teardown(() => rmSync(directory, { recursive: true, force: true }));
   const words = ["run", "leader-crash", "--seed", "7", "--json"];
@@ -41,7 +41,7 @@ test("a separate process gives the same fingerprint and writes to its working di
   t.true(report.startsWith("<!doctype html>"));
 });
 
-test("the process exits with the command's exit code", async (t) => {
+test("the process exits with the command's exit code [slow]", async (t) => {
   const { code, out, err } = await quorate(tmpdir(), "run", "leader-crsh");
   t.is(code, 254);
   t.is(out, "");
@@ -58,7 +58,7 @@ const startCli = (...words: readonly string[]) => {
 
 const trace = ["trace", "leader-crash", "--seed", "7", "--until", "2s"];
 
-test("trace exits without an error if the reader closes the pipe early, as head does", async (t) => {
+test("trace exits without an error if the reader closes the pipe early, as head does [slow]", async (t) => {
   const { out, err, ended } = startCli(...trace);
   let said = "";
   err.on("data", (piece) => {
@@ -69,7 +69,7 @@ test("trace exits without an error if the reader closes the pipe early, as head 
   t.is(said, "");
 });
 
-test("a slow reader receives every line", async (t) => {
+test("a slow reader receives every line [slow]", async (t) => {
   const { out, err, ended } = startCli(...trace);
   err.resume();
   let length = 0;

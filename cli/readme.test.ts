@@ -48,7 +48,7 @@ async function runPictureCommand(
 }
 
 test.serial(
-  "the manual's capacity chart shows the result of its command [golden topics]",
+  "the manual's capacity chart shows the result of its command [golden topics] [check]",
   async (t) => {
     const path = "docs/capacity.svg";
     const { out } = await runPictureCommand(t, "capacity.svg", "--json", "--no-report");
@@ -57,7 +57,7 @@ test.serial(
 );
 
 test.serial(
-  "the README's animation shows the run that `npm start` produces [golden topics]",
+  "the README's animation shows the run that `npm start` produces [golden topics] [check]",
   (t) => {
     const { recording } = runScenario(leaderElection, {
       seed: 7,
@@ -123,7 +123,7 @@ for (const [name, title, metric, direction] of [
   ["shards", "Throttling against shard count", "throttledShare", -1],
 ] as const) {
   test.serial(
-    `the manual's study "${title}" shows the result of its command [golden topics]`,
+    `the manual's study "${title}" shows the result of its command [golden topics] [check]`,
     async (t) => {
       const study = await runStudyExample(
         t,
@@ -138,11 +138,14 @@ for (const [name, title, metric, direction] of [
   );
 }
 
-test.serial("the manual's study of an isolated Region loses most updates anyway", async (t) => {
-  const { points } = await runStudyExample(t, "isolated-region", baselineStudy);
-  const { p50, addedByFaults } = points[0]!.metrics.overwrittenUpdates!;
-  t.true(addedByFaults!.mean > 0.2 * p50 && addedByFaults!.mean < 0.3 * p50);
-});
+test.serial(
+  "the manual's study of an isolated Region loses most updates anyway [check]",
+  async (t) => {
+    const { points } = await runStudyExample(t, "isolated-region", baselineStudy);
+    const { p50, addedByFaults } = points[0]!.metrics.overwrittenUpdates!;
+    t.true(addedByFaults!.mean > 0.2 * p50 && addedByFaults!.mean < 0.3 * p50);
+  },
+);
 
 /** Returns the rows of a table, from its header to the next blank line. */
 function rowsAfter(text: string, head: string): readonly string[] {
@@ -166,7 +169,7 @@ function hold(t: ExecutionContext, page: string, head: string, rows: readonly st
   } else t.deepEqual(rowsAfter(text, head), rows);
 }
 
-test.serial("the page of workloads and settings matches the code [golden]", async (t) => {
+test.serial("the page of workloads and settings matches the code [golden] [check]", async (t) => {
   const page = settingsPage(await loadAllScenarios({ scenarios }));
   const file = new URL("docs/generated/settings.md", root);
   if (process.env.UPDATE_GOLDEN === "1") writeFileSync(file, page);
@@ -187,7 +190,7 @@ test.serial("the table of bugs matches the recorded results [golden]", (t) => {
 });
 
 test.serial(
-  "the table of scenarios lists every scenario with the answer from its golden run [golden]",
+  "the table of scenarios lists every scenario with the answer from its golden run [golden] [check]",
   async (t) => {
     const io = memoryIo({ directory: tmpdir(), scenarios });
     t.is(await main(["list", "--json"], io), 0);

@@ -205,7 +205,7 @@ for (const [version, names] of Object.entries({
     });
   }
 
-test("a module of 0.8.0 replays without the changed keys that its cases ignored", async (t) => {
+test("a module of 0.8.0 replays without the changed keys that its cases ignored [slow]", async (t) => {
   const texts = ["spread.mjs", "spread.json"].map((name) => [
     name,
     readFileSync(path(`0.8.0/${name}`), "utf8"),

@@ -51,7 +51,7 @@ test("every alias of a check resolves to a documented check", (t) => {
   t.is(queriesAreCorrect.name, "queries-agree");
 });
 
-test("a file gives the same JSON with either name, and the text has the standard one", async (t) => {
+test("a file gives the same JSON with either name, and the text has the standard one [slow]", async (t) => {
   const result = store(
     (await runFile(createFile("requestTypes", "replication-groups-cover-all-keys"))).result,
   );

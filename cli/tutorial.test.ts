@@ -13,7 +13,7 @@ for (const [page, fileCount, reports] of [
   ["README.md", 2, []],
   ["docs/ci.md", 3, []],
 ] as const) {
-  test(`the files and console examples of ${page} work in an empty project`, async (t) => {
+  test(`the files and console examples of ${page} work in an empty project [check]`, async (t) => {
     const text = readFileSync(new URL(`../${page}`, import.meta.url), "utf8");
     const { directory, run } = consumer(t);
     const files = [...text.matchAll(/^```(?:js\n\/\/|yaml\n#) (\S+)\n(.*?)^```$/gms)];

@@ -20,7 +20,7 @@ const reword = (result: CaseResult): CaseResult => ({
   properties: result.properties.map((check) => ({ ...check, reason: "found something" })),
 });
 
-test("rewording the reasons changes no outcome", (t) => {
+test("rewording the reasons changes no outcome [slow]", (t) => {
   const results = [writeSkew, shoppingCart, conditionalWrites].map((each) => run(each).result);
   t.regex(describeOutcome(results[0]!).label, /write skew/i);
   for (const result of results) {
@@ -29,14 +29,14 @@ test("rewording the reasons changes no outcome", (t) => {
   }
 });
 
-test("Cassandra's consistency at QUORUM looks no worse than at ONE", (t) => {
+test("Cassandra's consistency at QUORUM looks no worse than at ONE [slow]", (t) => {
   const tones = run(cassandraPartition)
     .result.cases.filter(({ name }) => /, (ONE|QUORUM)$/.test(name))
     .map((each) => describeCaseOutcome(each).consistency?.tone);
   t.deepEqual(tones, ["degraded", "degraded"]);
 });
 
-test("a page labels its checks, and does not call an outage control a violation", (t) => {
+test("a page labels its checks, and does not call an outage control a violation [slow]", (t) => {
   const recording = run(networkPartition);
   const labels = { ...recording.result.lead?.labels, "lease-exclusion": "no split brain" };
   const result = { ...recording.result, lead: { ...recording.result.lead, labels } };

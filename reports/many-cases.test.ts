@@ -12,7 +12,7 @@ const pageOf = (cases: number): string => {
   });
 };
 
-test("eight busy cases fit in a page under two megabytes", (t) => {
+test("eight busy cases fit in a page under two megabytes [slow]", (t) => {
   const page = pageOf(8);
   t.true(page.length < 2_000_000, `${page.length}`);
   t.is(page.match(/data-chart="timeline"/g)?.length, 8);

@@ -12,11 +12,11 @@ const drift = renderReport(sampleDrift("broken"));
 
 const withoutCode = (page: string): string => page.replaceAll(/<script>.*?<\/script>/gs, "");
 
-test("the same recording produces the same bytes", (t) => {
+test("the same recording produces the same bytes [slow]", (t) => {
   t.is(renderReport(sampleOutage(500)), outage);
 });
 
-test("a one-minute run with 30,000 operations produces a page under one megabyte", (t) => {
+test("a one-minute run with 30,000 operations produces a page under one megabyte [slow]", (t) => {
   t.true(sampleOutage(500).cases[0]!.operations.length >= 30_000);
   const bytes = new TextEncoder().encode(outage).length;
   t.true(bytes < 1_000_000, `it has ${bytes} bytes`);
@@ -46,7 +46,7 @@ test("no coordinate or text contains the result of invalid arithmetic", (t) => {
   t.notRegex(visible, /NaN|Infinity|undefined|\[object/);
 });
 
-test("the banner shows the question, outcome and verdict, and the replay command follows", (t) => {
+test("the banner shows the question, outcome and verdict, and the replay command follows [slow]", (t) => {
   const { result } = sampleOutage(500);
   const banner = outage.slice(outage.indexOf("<header"), outage.indexOf("</header>"));
   t.true(banner.includes(describeOutcome(result).label));
@@ -110,7 +110,7 @@ test("with several cases, the summary compares the scenario's metrics", (t) => {
   t.is(picture.match(/data-heading="[^"]*(two serving leaders|none such)"/gi)?.length, 2);
 });
 
-test("every check of every case has a row", (t) => {
+test("every check of every case has a row [slow]", (t) => {
   const { cases } = sampleDrift("broken").result;
   for (const [page, wanted] of [
     [outage, sampleOutage(500).result.cases.flatMap(({ properties }) => properties)],
@@ -164,7 +164,7 @@ test("the lead picture is drawn without scripts, and every chart has its data", 
   for (const figure of figures) t.regex(figure, /data-name="chart"/);
 });
 
-test("the page embeds the results as JSON that parses back to the same value", (t) => {
+test("the page embeds the results as JSON that parses back to the same value [slow]", (t) => {
   const json = /<script type="application\/json" id="results">([\s\S]*?)<\/script>/.exec(
     outage,
   )?.[1];

@@ -8,7 +8,7 @@ import ava, { registerCompletionHandler } from "ava";
 import { root, toCompiledUrl } from "./paths.js";
 import { isAvailable } from "./requirements.js";
 import { isGolden } from "./select-golden.js";
-import { assignTiers, isSelected, listRequirements, readTimes } from "./test-tiers.js";
+import { findTier, isSelected, listRequirements } from "./test-tiers.js";
 
 /** @typedef {import("ava").ImplementationFn<unknown[]>} Implementation */
 /** @typedef {(title: string, body: Implementation, ...args: unknown[]) => void} Declare */
@@ -138,7 +138,6 @@ export async function declareBatch(paths, selection, logFile) {
     }
   }
   loading = undefined;
-  const findTier = assignTiers(readTimes());
   const tests = files.flatMap((file) => file.tests);
   ava.serial("every file in the batch loads", (t) => {
     for (const error of errors.values()) t.log(error instanceof Error ? error.stack : error);

@@ -10,7 +10,7 @@ import { root, sourceFolders } from "./paths.js";
 
 const checkout = fileURLToPath(root);
 
-test("a watcher tests the edited source", async (t) => {
+test("a watcher tests the edited source [slow]", async (t) => {
   const cwd = mkdtempSync(join(tmpdir(), "quorate-watch-"));
   const files = ["ava.config.js", "package.json", "package-lock.json", "tsconfig.json", "docs"];
   for (const name of [...sourceFolders, ...files])
@@ -43,7 +43,7 @@ test("a watcher tests the edited source", async (t) => {
   t.regex(await rerun, /edited/);
 });
 
-test("the command line runs from its source files", (t) => {
+test("the command line runs from its source files [slow]", (t) => {
   const guide = readFileSync(join(checkout, "CONTRIBUTING.md"), "utf8");
   const args = /`node --inspect-brk (.*?)`/.exec(guide)![1]!.split(" ");
   const { status, stdout, stderr } = spawnSync(process.execPath, [...args, "--no-report"], {

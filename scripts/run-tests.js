@@ -10,16 +10,7 @@ import { closest } from "fastest-levenshtein";
 import { listSources } from "./compile.js";
 import { runTestFiles } from "./test-batches.js";
 import { listShards, openProgress } from "./test-shards.js";
-import {
-  assignTiers,
-  findMismatches,
-  isSelected,
-  listSlowerTests,
-  readTimes,
-  sumSeconds,
-  updateTimes,
-  writeTimes,
-} from "./test-tiers.js";
+import { findTier, isSelected, readTimes, sumSeconds } from "./test-tiers.js";
 
 /**
  * Returns the mean time to load a file of this folder and run its quick tests.
@@ -39,12 +30,10 @@ const paths =
   prefixes.length === 0 ? testFiles : [...new Set(prefixes.flatMap(findTestFiles))].sort();
 
 const times = readTimes();
-const findTier = assignTiers(times);
 const selectedRows = times.filter((row) => isSelected(findTier(row), selection));
-const files = paths.flatMap((path) => {
+const files = paths.map((path) => {
   const rows = selectedRows.filter((row) => row.path === path);
-  const isNeeded = rows.length > 0 || isSelected("quick", selection);
-  return isNeeded ? { path, seconds: estimateQuickSeconds(path) + sumSeconds(rows) } : [];
+  return { path, seconds: estimateQuickSeconds(path) + sumSeconds(rows) };
 });
 if (files.length === 0) reject(`the ${selection} tier has no test in ${prefixes.join(", ")}`);
 
@@ -54,8 +43,6 @@ const results = [];
 const summary = [];
 if (selection === "full") runShards();
 else run(files, flags);
-if (args.includes("--record")) writeTimes(updateTimes(times, results, testFiles));
-else checkTable();
 for (const { outcome, path, title } of results)
   if (outcome === "failed" || outcome === "skipped")
     summary.push(`${outcome.toUpperCase().padEnd(8)} ${path} › ${title}`);
@@ -103,30 +90,6 @@ function runShards() {
     const seconds = Math.round((performance.now() - started) / 1_000);
     summary.push(`${finished.hasPassed ? "passed" : "FAILED"}   ${shard.name} (${seconds} s)`);
   }
-}
-
-function checkTable() {
-  const { unassigned, outdated } = findMismatches(times, results, testFiles);
-  const slow = listSlowerTests(times, results);
-  for (const [problem, tests] of /** @type {const} */ ([
-    ["slow     over its recorded time", slow],
-    ["FAILED   in no tier", unassigned],
-    ["FAILED   in test-times.tsv, but not declared", outdated],
-  ]))
-    summary.push(...tests.map(({ path, title }) => `${problem}: ${path} › ${title}`));
-  const affected = [...slow, ...unassigned, ...outdated].map(({ path }) =>
-    // Measuring any file removes the rows of a deleted one.
-    testFiles.includes(path) ? path : "scripts/test-tiers.test.ts",
-  );
-  const hasFailed = unassigned.length + outdated.length > 0;
-  // A quick test can look fast among all tests, if it reuses the result of a slow one.
-  const command =
-    !hasFailed && slow.every((test) => findTier(test) === "quick")
-      ? "npm test"
-      : "npm run test:all";
-  if (affected.length > 0)
-    summary.push(`Update the table: ${command} -- --record ${[...new Set(affected)].join(" ")}`);
-  if (hasFailed) process.exitCode = 1;
 }
 
 /** @param {string} prefix */

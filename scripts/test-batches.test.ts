@@ -61,13 +61,13 @@ for (const [name, code, reliable, problems] of [
     /› last\nava ended with SIGKILL/,
   ],
 ] as const) {
-  test(`${name} is reported, and the results that it cannot affect are kept`, (t) => {
+  test(`${name} is reported, and the results that it cannot affect are kept [slow]`, (t) => {
     const report = runBatches(t, code);
     t.like(report, { hasPassed: false, reliable });
     t.regex(report.problems, problems);
   });
 }
 
-test("a batch without a matching title has not ended early", (t) => {
+test("a batch without a matching title has not ended early [slow]", (t) => {
   t.like(runBatches(t, "", "--match=*subject*"), { hasPassed: true, problems: "" });
 });

@@ -8,16 +8,7 @@ import fc from "fast-check";
 import { listSources } from "./compile.js";
 import { root } from "./paths.js";
 import { listShards, openProgress } from "./test-shards.js";
-import {
-  assignTiers,
-  checkedPrefixes,
-  findMismatches,
-  listSlowerTests,
-  readTimes,
-  sumSeconds,
-  type TestResult,
-  updateTimes,
-} from "./test-tiers.js";
+import { findTier, readTimes, sumSeconds, type TestResult } from "./test-tiers.js";
 
 const row = (
   title: string,
@@ -26,62 +17,16 @@ const row = (
   path = "a",
 ) => ({ path, title, seconds, outcome });
 
-test("the check has the tagged tests, and then the cheapest that fit its budget", (t) => {
-  const times = [
-    row("slow", 4),
-    row("cheap"),
-    row("page [needs chromium]"),
-    row("golden [check]", 6),
-  ];
-  const findTier = assignTiers(times, 10);
-  t.deepEqual(times.map(findTier), ["full", "check", "full", "check"]);
-  t.is(findTier(row("slow (with seed=1)")), "full");
-  t.is(findTier(row("new")), "quick");
-  t.throws(() => assignTiers(times, 5), { message: /take 6 s, but the budget is 5 s/ });
-});
-
-test("the tests of some paths are in the check before cheaper ones, if they need only Node", (t) => {
-  const inApi = (title: string) => row(title, 5, "passed", "api/a.test.ts");
-  const times = [row("cheap"), inApi("slow"), inApi("page [needs mvn]")];
-  t.deepEqual(times.map(assignTiers(times, 5)), ["full", "check", "full"]);
-  const paths = readTimes().map(({ path }) => path);
-  for (const prefix of checkedPrefixes)
-    t.true(
-      paths.some((path) => path.startsWith(prefix)),
-      prefix,
-    );
-});
-
-test("a test that takes far longer than recorded is found", (t) => {
-  const slower = [row("grown", 40), row("new", 4)];
-  const results = [...slower, row("on a slow machine", 20), row("quick")];
-  t.deepEqual(listSlowerTests([row("grown", 10), row("on a slow machine", 10)], results), slower);
-});
-
-test("a test in no tier is found, and so is the row of a renamed test or a deleted file", (t) => {
-  const outdated = [row("old title"), row("x", 1, "passed", "deleted")];
-  const times = [...outdated, row("kept"), row("x", 1, "passed", "not loaded")];
-  const unassigned = [row("new [needs chromium]", 0, "not run")];
-  const results = [...unassigned, row("kept", 0, "not run"), row("new title")];
-  const files = ["a", "not loaded"];
-  t.deepEqual(findMismatches(times, results, files), { unassigned, outdated });
-  const updated = updateTimes(times, results, files);
-  t.deepEqual(findMismatches(updated, results, files), { unassigned: [], outdated: [] });
-});
-
-test("only a test that passed changes its time, and a quick one leaves the table", (t) => {
-  const times = ["failed", "skipped", "slower", "faster"].map((title) => row(title, 5));
-  const results = [
-    row("failed", 0, "failed"),
-    row("skipped", 0, "skipped"),
-    row("slower", 9),
-    row("faster", 0.01),
-  ];
-  t.deepEqual(updateTimes(times, results, ["a"]), [
-    row("failed", 5),
-    row("skipped", 5),
-    row("slower", 9),
-  ]);
+test("the tags in a title decide its tier", (t) => {
+  for (const [title, tier] of [
+    ["a", "quick"],
+    ["a [needs linux]", "quick"],
+    ["a [check]", "check"],
+    ["a [needs git] [check]", "check"],
+    ["a [slow]", "full"],
+    ["a [needs git]", "full"],
+  ] as const)
+    t.is(findTier({ title }), tier, title);
 });
 
 test("every test file has a name and a folder that the tiers include", (t) => {
@@ -162,7 +107,7 @@ test("an edited test or time leaves the passes of other files [needs git] [check
   t.deepEqual(listPending(), [a]);
 });
 
-test("a selection that would run nothing is rejected", (t) => {
+test("a selection that would run nothing is rejected [slow]", (t) => {
   for (const [argument, message] of [
     ["scenario/", /did you mean scenarios\?/],
     ["--shard=99", /N from 1 to \d+/],

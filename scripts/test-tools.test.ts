@@ -14,7 +14,7 @@ test("a misspelled requirement is an error, not a skip", (t) => {
   t.throws(() => isAvailable("redis"), { message: /unknown tag \[needs redis\].*redis-server/ });
 });
 
-test("tests are reported as skipped when their servers are missing", (t) => {
+test("tests are reported as skipped when their servers are missing [slow]", (t) => {
   const file = "sim/systems/relational/schedules/real-servers.test.ts";
   const { status, stdout } = runWithoutPrograms(
     "node_modules/ava/entrypoints/cli.mjs",

@@ -70,7 +70,7 @@ function breakOne<Description extends { faults: { for: string }[] }>(description
 }
 
 for (const [name, [scenarios, message]] of Object.entries(properties))
-  test.serial(`jobs changes no message or page of ${name}`, (t) => {
+  test.serial(`jobs changes no message or page of ${name} [check]`, (t) => {
     const runs = name === "a late failure" ? 400 : 120;
     const [one, three] = [1, 3].map((jobs) => search(t, scenarios, { runs, jobs }));
     t.regex(one!.seen.message, message);
@@ -79,7 +79,7 @@ for (const [name, [scenarios, message]] of Object.entries(properties))
     t.true(three!.prefetched > 0);
   });
 
-test.serial("a search survives a thread that dies with a draw unfinished", (t) => {
+test.serial("a search survives a thread that dies with a draw unfinished [check]", (t) => {
   const { Worker } = threads;
   const exits = new Int32Array(new SharedArrayBuffer(4));
   threads.setEnvironmentData("exits", exits);

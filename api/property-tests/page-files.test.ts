@@ -46,7 +46,7 @@ const pauses = (expect: object, rest = {}) =>
     ...rest,
   }));
 
-test("the page of a pass has the statistics of its runs, and the file of the worst", (t) => {
+test("the page of a pass has the statistics of its runs, and the file of the worst [check]", (t) => {
   const page = join(createFolder(t), "new folder", "a page.html");
   const rates = [10, 20, 30, 40, 50];
   const expect = { holds: "linearizable", metrics: { requests: { max: 1_000 } } };
@@ -72,7 +72,7 @@ test("the page of a pass has the statistics of its runs, and the file of the wor
   t.true(existsSync(join(page, "..", links[0]!)));
 });
 
-test("the page of a failure has the shrunk file, and the error stays a scenario file", (t) => {
+test("the page of a failure has the shrunk file, and the error stays a scenario file [check]", (t) => {
   const page = join(createFolder(t), "page.html");
   const run = (options: object) => () =>
     everyScenarioHolds(pauses({ maxOutage: "500ms" }), options);
@@ -88,7 +88,7 @@ test("the page of a failure has the shrunk file, and the error stays a scenario 
   t.is(simulate(buildScenario(parse(get("#shown pre")))).verdict, "broken");
 });
 
-test("the page names a lag that no limit covers, and marks the worst loss instead of the median", (t) => {
+test("the page names a lag that no limit covers, and marks the worst loss instead of the median [check]", (t) => {
   const page = join(createFolder(t), "page.html");
   const create = (partition: (string | string[])[], length: string) => ({
     systems: "postgres:local",
@@ -114,7 +114,7 @@ test("the page of a ratio charts its metric, and lists the values drawn inside a
   t.regex(readFileSync(page, "utf8"), /"metrics":\[\{"name":"writeLatencyP50"/);
 });
 
-test("a limit that a longer run decided counts as met", (t) => {
+test("a limit that a longer run decided counts as met [check]", (t) => {
   const page = join(createFolder(t), "page.html");
   everyScenarioHolds(
     pauses(
@@ -151,7 +151,7 @@ function assertFails(): never {
   throw new Error("thrown");
 }
 
-test("everySeedHolds reports its seeds and varied values, and returns the same results", (t) => {
+test("everySeedHolds reports its seeds and varied values, and returns the same results [check]", (t) => {
   const page = join(createFolder(t), "page.html");
   const faults = [{ at: "1s", crash: "leader" }];
   const build = (maxOutage: string) =>
@@ -206,7 +206,7 @@ for (const maxOutage of ${JSON.stringify(limits)}) {
   await promisify(execFile)(process.execPath, args, { cwd: folder, env });
 }
 
-test("the index lists the latest run of each test file, also from parallel processes", async (t) => {
+test("the index lists the latest run of each test file, also from parallel processes [check]", async (t) => {
   const folder = createFolder(t);
   const readIndex = () => read(join(folder, "reports/index.html"));
   const listRows = () => readIndex().rows.map((row) => row.slice(0, 2).join(": ").trim());

@@ -34,7 +34,7 @@ function createDetector(node: q.ProgramRole<never>, hasInvariant = true) {
   return q.protocol({ name: "detector", deploy: node.deploy, timing, checks });
 }
 
-test("a program without onRequest is fuzzed without clients, by its invariants", (t) => {
+test("a program without onRequest is fuzzed without clients, by its invariants [slow]", (t) => {
   const correct = writeProgram(t, detector("node === self || isAlive(node)"));
   t.like(q.fuzz(createDetector(correct), { seeds: 5 }), { runsWithFaults: 5, writesAttempted: 0 });
   const wrong = writeProgram(
@@ -49,7 +49,7 @@ test("a program with neither clients nor invariants is not a pass", (t) => {
   t.throws(() => q.fuzz(system, { seeds: 2 }), { message: /anything to examine/ });
 });
 
-test("a program that never responds keeps its clients, and fails", (t) => {
+test("a program that never responds keeps its clients, and fails [slow]", (t) => {
   const node = writeProgram(
     t,
     "export default () => ({ onRequest: () => new Promise(() => {}) });",
@@ -85,7 +85,7 @@ const withLeader = (leader: string) => `export default ({ self, storage }) => ({
   },
 });`;
 
-test("clients find the only node that serves requests", (t) => {
+test("clients find the only node that serves requests [slow]", (t) => {
   const node = writeProgram(t, withLeader('"node-b"'));
   const system = q.protocol({ name: "leader-only", deploy: node.deploy, timing });
   t.true(q.fuzz(system, { seeds: 4 }).writesAcknowledged > 100);

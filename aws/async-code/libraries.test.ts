@@ -14,7 +14,7 @@ const fingerprints = {
 };
 
 for (const [name, create] of Object.entries({ ...libraries, ...largeLibraries })) {
-  const tag = name in largeLibraries ? " [needs libraries]" : "";
+  const tag = name in largeLibraries ? " [needs libraries]" : " [slow]";
   test(`${name} runs unmodified, holds and is deterministic${tag}`, (t) => {
     const scenario = create();
     const results = [1, 2, 3].map((seed) => simulate(scenario, { seed }));

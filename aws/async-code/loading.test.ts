@@ -21,7 +21,7 @@ const addOns = {
   "node_modules/unbuilt/index.js": 'module.exports = require("./build/Release/unbuilt").hash;',
 };
 
-test("unused add-ons and objects load, and an optional add-on still falls back", (t) => {
+test("unused add-ons and objects load, and an optional add-on still falls back [slow]", (t) => {
   const source = `let mask = () => "JavaScript";
     try { mask = require("fast").mask; } catch {}
     require("driver"); require("unbuilt"); require("./other.node"); require("dgram");
@@ -51,7 +51,7 @@ test("an alias replaces a built-in module under both of its names", (t) => {
   t.is(print(t, files, options), "42");
 });
 
-test("conditions select another entry of a package", (t) => {
+test("conditions select another entry of a package [slow]", (t) => {
   const names = ["worker", "node", "browser"];
   const exports = Object.fromEntries(names.map((name) => [name, `./${name}.js`]));
   const files = withLibrary("", {
@@ -68,7 +68,7 @@ test("conditions select another entry of a package", (t) => {
     );
 });
 
-test("a missing browser replacement is named, and the original is not loaded instead", (t) => {
+test("a missing browser replacement is named, and the original is not loaded instead [slow]", (t) => {
   const files = {
     "node_modules/library/package.json":
       '{ "name": "library", "browser": { "native": "portable" } }',
@@ -147,7 +147,7 @@ test("setImmediate takes microseconds, keeps its order and can be canceled", (t)
   t.is(print(t, withLibrary(source)), "a,b,aa,bb,timeout 2");
 });
 
-test("an endless chain of setImmediate is rejected, also by fuzz", (t) => {
+test("an endless chain of setImmediate is rejected, also by fuzz [slow]", (t) => {
   const source = "export default () => ((function poll() { setImmediate(poll); })(), {});";
   const scenario = createScenario(writeProgram(t, source));
   const message = /chain of 100,000 setImmediate callbacks has not ended/;

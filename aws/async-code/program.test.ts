@@ -17,7 +17,7 @@ const store = (write: string): string => `export default ({ storage }) => ({
 
 const durable = [q.holds(q.linearizable), q.holds(q.acknowledgedWritesSurvive)];
 
-test("callbacks run in the same order as in Node.js", (t) => {
+test("callbacks run in the same order as in Node.js [slow]", (t) => {
   const imports = `import { EventEmitter, on, once } from "node:events";
     import { Readable } from "node:stream";
     import { setTimeout as sleep } from "node:timers/promises";
@@ -166,7 +166,7 @@ test("storage applies a batch at once, and reads see only completed writes", (t)
   ]);
 });
 
-test("fuzzing finds a response that does not wait for storage, and passes one that does", (t) => {
+test("fuzzing finds a response that does not wait for storage, and passes one that does [slow]", (t) => {
   const toScenario = (write: string) =>
     createScenario(writeProgram(t, store(write)), {}, {}, durable);
   t.is(q.fuzz(toScenario("await"), { seeds: 10 }).runsWithFaults > 5, true);
@@ -283,7 +283,7 @@ const failures = {
 };
 
 for (const [body, reason] of Object.entries(failures)) {
-  test(`the run fails: ${body.replace("\n", " ")}`, (t) => {
+  test(`the run fails: ${body.replace("\n", " ")} [check]`, (t) => {
     t.regex(findFailure(createScenario(writeProgram(t, atStart(body))))?.reason ?? "", reason);
   });
 }

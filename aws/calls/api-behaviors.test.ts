@@ -100,52 +100,57 @@ const everyOperation: readonly Step[] = [
   ...afterUpdate((db) => db.deleteTable({ TableName: "loans" })),
 ];
 
-test.serial("seeds draw each listed behavior in its mode, and not in a weaker one", async (t) => {
-  const faultFreeRun = await run(everyOperation);
-  const { calls } = faultFreeRun;
-  for (const mode of ["random", "strict"] as const) {
-    const program = planProgramFaults(faultFreeRun, {
-      mode,
-      program: "program",
-      startTime,
-    });
-    for (const draw of [program, planSuiteFaults(calls, { mode })]) {
-      const faults = Array.from({ length: 3_000 }, (_, seed) =>
-        draw(seed).map((fault, _, all) => {
-          if (!isCallFault(fault)) return { fault, operation: undefined };
-          // A second fault on a call is numbered as its retry.
-          const isRetry = all.some((other) => isCallFault(other) && other.call === fault.call - 1);
-          return {
-            fault,
-            isRetry,
-            operation: calls[fault.call - 1]?.operation,
-            previous: calls[fault.call - 2]?.operation,
-          };
-        }),
-      ).flat();
-      for (const behavior of callBehaviors) {
-        if (behavior.mode === "always") continue;
-        const drawn = faults.filter(({ fault }) => producesBehavior(fault, behavior));
-        for (const name of behavior.operations) {
-          const title = `${mode} ${name}: ${behavior.text}`;
-          if (mode === "strict" || behavior.mode === "random")
-            t.true(
-              drawn.some(
-                ({ operation = name, isRetry, previous }) =>
-                  operation === name || (isRetry && previous === name),
-              ),
-              title,
+test.serial(
+  "seeds draw each listed behavior in its mode, and not in a weaker one [slow]",
+  async (t) => {
+    const faultFreeRun = await run(everyOperation);
+    const { calls } = faultFreeRun;
+    for (const mode of ["random", "strict"] as const) {
+      const program = planProgramFaults(faultFreeRun, {
+        mode,
+        program: "program",
+        startTime,
+      });
+      for (const draw of [program, planSuiteFaults(calls, { mode })]) {
+        const faults = Array.from({ length: 3_000 }, (_, seed) =>
+          draw(seed).map((fault, _, all) => {
+            if (!isCallFault(fault)) return { fault, operation: undefined };
+            // A second fault on a call is numbered as its retry.
+            const isRetry = all.some(
+              (other) => isCallFault(other) && other.call === fault.call - 1,
             );
-          else
-            t.false(
-              drawn.some(({ operation, isRetry }) => operation === name && !isRetry),
-              title,
-            );
+            return {
+              fault,
+              isRetry,
+              operation: calls[fault.call - 1]?.operation,
+              previous: calls[fault.call - 2]?.operation,
+            };
+          }),
+        ).flat();
+        for (const behavior of callBehaviors) {
+          if (behavior.mode === "always") continue;
+          const drawn = faults.filter(({ fault }) => producesBehavior(fault, behavior));
+          for (const name of behavior.operations) {
+            const title = `${mode} ${name}: ${behavior.text}`;
+            if (mode === "strict" || behavior.mode === "random")
+              t.true(
+                drawn.some(
+                  ({ operation = name, isRetry, previous }) =>
+                    operation === name || (isRetry && previous === name),
+                ),
+                title,
+              );
+            else
+              t.false(
+                drawn.some(({ operation, isRetry }) => operation === name && !isRetry),
+                title,
+              );
+          }
         }
       }
     }
-  }
-});
+  },
+);
 
 test.serial("no fault is drawn that the program's calls rule out", async (t) => {
   const { calls } = await run([

@@ -98,7 +98,7 @@ const isRepeatedUpdate = ({ operation, input, notes }: CallRecord, id: number): 
   asObject(input).id === id &&
   notes.includes("applied, but the response was lost");
 
-test("a failure with hundreds of faults shrinks to its cause in few runs", async (t) => {
+test("a failure with hundreds of faults shrinks to its cause in few runs [slow]", async (t) => {
   const draw = await plan(1_000);
   t.true(draw(1).length > 200);
   const { calls } = await runSuite(1_000, draw(1));

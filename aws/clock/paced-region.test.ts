@@ -24,7 +24,7 @@ async function openCalmRegion() {
   return { region, readClock, put };
 }
 
-test("real time that passes during a call is not lost", async (t) => {
+test("real time that passes during a call is not lost [slow]", async (t) => {
   const { region, readClock, put } = await openCalmRegion();
   const call = put();
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 300);
@@ -33,7 +33,7 @@ test("real time that passes during a call is not lost", async (t) => {
   t.true((await readClock()) >= 299);
 });
 
-test("calm calls hardly move the clock ahead of real time", async (t) => {
+test("calm calls hardly move the clock ahead of real time [slow]", async (t) => {
   const started = performance.now();
   const { readClock, put } = await openCalmRegion();
   for (let count = 0; count < 1_000; count += 1) await put();

@@ -131,16 +131,19 @@ test.serial(
   },
 );
 
-test.serial("a run does not inherit the retry quota that earlier runs used up", async (t) => {
-  const client = new DynamoDB({ maxAttempts: 1_000 });
-  const countAttempts = async () => {
-    const put = () => client.putItem({ TableName, Item: Key }).catch(() => {});
-    return (await run(put, { faults: loseResponses(200) })).calls.length;
-  };
-  const first = await countAttempts();
-  t.true(first > 10 && first < 200);
-  t.is(await countAttempts(), first);
-});
+test.serial(
+  "a run does not inherit the retry quota that earlier runs used up [slow]",
+  async (t) => {
+    const client = new DynamoDB({ maxAttempts: 1_000 });
+    const countAttempts = async () => {
+      const put = () => client.putItem({ TableName, Item: Key }).catch(() => {});
+      return (await run(put, { faults: loseResponses(200) })).calls.length;
+    };
+    const first = await countAttempts();
+    t.true(first > 10 && first < 200);
+    t.is(await countAttempts(), first);
+  },
+);
 
 test.serial("functions that a module kept use the virtual clock and the seed", async (t) => {
   const ids: string[] = [];

@@ -46,53 +46,62 @@ async function openCalmRegion(t: ExecutionContext, delaysResponses: boolean) {
 for (const delaysResponses of [false, true]) {
   const network = delaysResponses ? "an ordinary network" : "a local network";
 
-  test.serial(`calm mode serves the largest batches and transactions on ${network}`, async (t) => {
-    const send = await openCalmRegion(t, delaysResponses);
-    const puts = list(25, (part) => ({ PutRequest: { Item: toItem(part) } }));
-    t.deepEqual(await send("BatchWriteItem", { RequestItems: { files: puts } }), {
-      UnprocessedItems: {},
-    });
-    const TransactItems = list(10, (part) => ({ Put: { TableName, Item: toItem(part) } }));
-    await send("TransactWriteItems", { TransactItems });
-    const gets = list(10, (part) => ({ Get: { TableName, Key: toKey(part) } }));
-    t.is((await send("TransactGetItems", { TransactItems: gets })).Responses.length, 10);
-    await send("ExecuteTransaction", { TransactStatements: list(10, (n) => insert(100 + n)) });
-    const Statements = list(25, (part) => insert(200 + part));
-    const { Responses } = await send("BatchExecuteStatement", { Statements });
-    t.deepEqual(
-      Responses.filter((each: object) => "Error" in each),
-      [],
-    );
-    const deletes = list(25, (part) => ({ DeleteRequest: { Key: toKey(part) } }));
-    t.deepEqual(await send("BatchWriteItem", { RequestItems: { files: deletes } }), {
-      UnprocessedItems: {},
-    });
-    t.is((await send("Query", byFile)).Items[0].part.N, "100");
-  });
+  test.serial(
+    `calm mode serves the largest batches and transactions on ${network} [slow]`,
+    async (t) => {
+      const send = await openCalmRegion(t, delaysResponses);
+      const puts = list(25, (part) => ({ PutRequest: { Item: toItem(part) } }));
+      t.deepEqual(await send("BatchWriteItem", { RequestItems: { files: puts } }), {
+        UnprocessedItems: {},
+      });
+      const TransactItems = list(10, (part) => ({ Put: { TableName, Item: toItem(part) } }));
+      await send("TransactWriteItems", { TransactItems });
+      const gets = list(10, (part) => ({ Get: { TableName, Key: toKey(part) } }));
+      t.is((await send("TransactGetItems", { TransactItems: gets })).Responses.length, 10);
+      await send("ExecuteTransaction", { TransactStatements: list(10, (n) => insert(100 + n)) });
+      const Statements = list(25, (part) => insert(200 + part));
+      const { Responses } = await send("BatchExecuteStatement", { Statements });
+      t.deepEqual(
+        Responses.filter((each: object) => "Error" in each),
+        [],
+      );
+      const deletes = list(25, (part) => ({ DeleteRequest: { Key: toKey(part) } }));
+      t.deepEqual(await send("BatchWriteItem", { RequestItems: { files: deletes } }), {
+        UnprocessedItems: {},
+      });
+      t.is((await send("Query", byFile)).Items[0].part.N, "100");
+    },
+  );
 
-  test.serial(`calm mode serves many of the largest items at once on ${network}`, async (t) => {
-    const send = await openCalmRegion(t, delaysResponses);
-    const sendAll = (operation: string, create: (part: number) => object) =>
-      Promise.all(list(40, (part) => send(operation, { TableName, ...create(part) })));
-    await sendAll("PutItem", (part) => ({ Item: toItem(part) }));
-    await sendAll("UpdateItem", (part) => ({ Key: toKey(part), UpdateExpression: "SET n = part" }));
-    const read = await sendAll("GetItem", (part) => ({ Key: toKey(part) }));
-    t.deepEqual(
-      read.map(({ Item }) => Number(Item.n.N)),
-      list(40, Number),
-    );
-    for (const pages of [
-      await sendAll("Query", () => byFile),
-      await sendAll("Scan", () => ({ IndexName: "by-owner" })),
-    ])
-      t.true(pages.every(({ Count }) => Count >= 2));
-    await sendAll("DeleteItem", (part) => ({ Key: toKey(part), ReturnValues: "ALL_OLD" }));
-    t.is((await send("Scan", { TableName, IndexName: "by-owner" })).Count, 0);
-  });
+  test.serial(
+    `calm mode serves many of the largest items at once on ${network} [slow]`,
+    async (t) => {
+      const send = await openCalmRegion(t, delaysResponses);
+      const sendAll = (operation: string, create: (part: number) => object) =>
+        Promise.all(list(40, (part) => send(operation, { TableName, ...create(part) })));
+      await sendAll("PutItem", (part) => ({ Item: toItem(part) }));
+      await sendAll("UpdateItem", (part) => ({
+        Key: toKey(part),
+        UpdateExpression: "SET n = part",
+      }));
+      const read = await sendAll("GetItem", (part) => ({ Key: toKey(part) }));
+      t.deepEqual(
+        read.map(({ Item }) => Number(Item.n.N)),
+        list(40, Number),
+      );
+      for (const pages of [
+        await sendAll("Query", () => byFile),
+        await sendAll("Scan", () => ({ IndexName: "by-owner" })),
+      ])
+        t.true(pages.every(({ Count }) => Count >= 2));
+      await sendAll("DeleteItem", (part) => ({ Key: toKey(part), ReturnValues: "ALL_OLD" }));
+      t.is((await send("Scan", { TableName, IndexName: "by-owner" })).Count, 0);
+    },
+  );
 }
 
 test.serial(
-  "calm mode serves more writes at once than a disk takes within a timeout",
+  "calm mode serves more writes at once than a disk takes within a timeout [slow]",
   async (t) => {
     const send = await openCalmRegion(t, false);
     await Promise.all(list(400, (part) => send("PutItem", { TableName, Item: toItem(part) })));

@@ -73,7 +73,7 @@ async function run(options: Partial<TestServerOptions>, client: (send: Send) => 
   return (await server.close()).calls;
 }
 
-test("a sequential client gets the same stale reads in spite of short pauses", async (t) => {
+test("a sequential client gets the same stale reads in spite of short pauses [slow]", async (t) => {
   const record = (seed: number, pauseMs: number) =>
     run({ seed }, async (send) => {
       for (let round = 0; round < 12; round += 1) {
@@ -187,7 +187,7 @@ test("TTL deletes an item only once it has expired by the client's clock", async
   t.deepEqual(calls[2]!.notes, ["before the call, TTL deleted 1 expired item of orders"]);
 });
 
-test("a transaction that is repeated right after its success is applied once", async (t) => {
+test("a transaction that is repeated right after its success is applied once [slow]", async (t) => {
   const add = { UpdateExpression: "ADD n :one", ExpressionAttributeValues: { ":one": { N: "1" } } };
   const TransactItems = [{ Update: { TableName, Key, ...add } }];
   for (const calm of [false, true])

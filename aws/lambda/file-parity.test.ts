@@ -107,7 +107,7 @@ for (const options of [
   { batch: 2, retries: 2, parallel: 3 },
   { batch: 4, retries: 0, window: 5 },
 ])
-  test(`a file and streamHandler make the same calls: ${JSON.stringify(options)}`, async (t) => {
+  test(`a file and streamHandler make the same calls: ${JSON.stringify(options)} [check]`, async (t) => {
     const calls = listFileCalls(options);
     t.true(calls.length > 2);
     t.deepEqual(await listHandlerCalls(options), calls);

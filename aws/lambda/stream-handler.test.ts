@@ -101,7 +101,7 @@ test.serial(
   },
 );
 
-test.serial("a handler that always fails is reported with its error", async (t) => {
+test.serial("a handler that always fails is reported with its error [slow]", async (t) => {
   await t.throwsAsync(deliverFour({}, rejectThird), {
     message: /sales-handler still fails .*: Error: bad record/,
   });
@@ -120,33 +120,36 @@ test.serial("invalid arguments are rejected with their cause", async (t) => {
   }, once);
 });
 
-test.serial("under faults, every record of every shard arrives, in order per item", async (t) => {
-  const ids = [..."abcdefgh"];
-  await check(
-    async ({ streamHandler, clock }, db) => {
-      const seen = new Map(ids.map((id) => [id, new Set<number>()]));
-      const handler = async (event: StreamEvent): Promise<void> => {
-        for (const [index, version] of listVersions(event).entries()) {
-          await clock.sleep(10);
-          seen.get((event.Records[index]!.dynamodb.Keys.id as { S: string }).S)!.add(version);
+test.serial(
+  "under faults, every record of every shard arrives, in order per item [slow]",
+  async (t) => {
+    const ids = [..."abcdefgh"];
+    await check(
+      async ({ streamHandler, clock }, db) => {
+        const seen = new Map(ids.map((id) => [id, new Set<number>()]));
+        const handler = async (event: StreamEvent): Promise<void> => {
+          for (const [index, version] of listVersions(event).entries()) {
+            await clock.sleep(10);
+            seen.get((event.Records[index]!.dynamodb.Keys.id as { S: string }).S)!.add(version);
+          }
+        };
+        const stream = streamHandler("sales", handler, { batchSize: 2 });
+        for (const version of [1, 2, 3]) {
+          for (const id of ids) {
+            const put = () => db.put({ TableName: "sales", Item: { id, version } });
+            while (!(await put().catch(() => false)));
+          }
         }
-      };
-      const stream = streamHandler("sales", handler, { batchSize: 2 });
-      for (const version of [1, 2, 3]) {
-        for (const id of ids) {
-          const put = () => db.put({ TableName: "sales", Item: { id, version } });
-          while (!(await put().catch(() => false)));
-        }
-      }
-      await stream.drained();
-      t.deepEqual(
-        [...seen.values()].map((versions) => [...versions].join("")),
-        ids.map(() => "123"),
-      );
-    },
-    { seeds: 20, faults: "hard" },
-  );
-});
+        await stream.drained();
+        t.deepEqual(
+          [...seen.values()].map((versions) => [...versions].join("")),
+          ids.map(() => "123"),
+        );
+      },
+      { seeds: 20, faults: "hard" },
+    );
+  },
+);
 
 /** The put is safe against the SDK's retries, so only a redelivered event can duplicate it. */
 const issuesOneReceipt =
@@ -169,7 +172,7 @@ const issuesOneReceipt =
 
 for (const sleepMs of [0, 60_000]) {
   test.serial(
-    `the defaults find a non-idempotent handler and pass its fix, with a sleep of ${sleepMs} ms`,
+    `the defaults find a non-idempotent handler and pass its fix, with a sleep of ${sleepMs} ms [slow]`,
     async (t) => {
       const error = await t.throwsAsync(check(issuesOneReceipt(false, sleepMs)), {
         instanceOf: FailedSeed,

@@ -224,7 +224,7 @@ const bugs: Readonly<Record<string, Bug>> = {
 };
 
 for (const [name, { mode, kind, note, program }] of Object.entries(bugs)) {
-  test.serial(`seeds find ${name}, and its fix passes in both modes`, async (t) => {
+  test.serial(`seeds find ${name}, and its fix passes in both modes [slow]`, async (t) => {
     const buggy = (tools: Tools) => program(tools, false);
     for (const faults of new Set([mode, "strict"] as const)) {
       const failure = await t.throwsAsync(check(buggy, { faults }), { instanceOf: FailedSeed });
@@ -290,27 +290,30 @@ test.serial("an expired iterator stays expired", async (t) => {
   await t.throwsAsync(check(retry, { seeds: 1, faults }), { message: /^Iterator expired/ });
 });
 
-test.serial("a shard throttles only a third simultaneous reader, at any call rate", async (t) => {
-  const readIn = (isConcurrent: boolean) => async (tools: Tools) => {
-    const ShardIterator = await fillShard(tools, 1);
-    const streams = new DynamoDBStreams({ ...tools.client, maxAttempts: 1 });
-    const read = async () => {
-      for (let count = 0; count < 30; count += 1) {
-        await streams.getRecords({ ShardIterator });
-        await tools.clock.sleep(isConcurrent ? 100 : 0);
+test.serial(
+  "a shard throttles only a third simultaneous reader, at any call rate [slow]",
+  async (t) => {
+    const readIn = (isConcurrent: boolean) => async (tools: Tools) => {
+      const ShardIterator = await fillShard(tools, 1);
+      const streams = new DynamoDBStreams({ ...tools.client, maxAttempts: 1 });
+      const read = async () => {
+        for (let count = 0; count < 30; count += 1) {
+          await streams.getRecords({ ShardIterator });
+          await tools.clock.sleep(isConcurrent ? 100 : 0);
+        }
+      };
+      const readers: Promise<void>[] = [];
+      for (const name of ["one", "two", "three"]) {
+        readers.push(tools.process(name, read));
+        if (!isConcurrent) await readers.at(-1);
       }
+      await Promise.all(readers);
     };
-    const readers: Promise<void>[] = [];
-    for (const name of ["one", "two", "three"]) {
-      readers.push(tools.process(name, read));
-      if (!isConcurrent) await readers.at(-1);
-    }
-    await Promise.all(readers);
-  };
-  const options = { seeds: 1, faults: [oneShard] };
-  await check(readIn(false), options);
-  await t.throwsAsync(check(readIn(true), options), { message: /^Rate exceeded for shard/ });
-});
+    const options = { seeds: 1, faults: [oneShard] };
+    await check(readIn(false), options);
+    await t.throwsAsync(check(readIn(true), options), { message: /^Rate exceeded for shard/ });
+  },
+);
 
 test.serial("TTL deletes an item only after it expires, and writes a stream record", async (t) => {
   const faults = [{ kind: "delete-expired", afterMs: 0, ...at(1) }] as const;
@@ -391,7 +394,7 @@ async function expectItemOrder({ put, clock, streamHandler }: Tools): Promise<vo
 
 for (const seeds of [1, 100]) {
   test.serial(
-    `the records of an item stay in order across shards${seeds > 1 ? ", on many seeds" : ""}`,
+    `the records of an item stay in order across shards${seeds > 1 ? ", on many seeds" : ""} [check]`,
     async (t) => {
       const { faults } = await check(expectItemOrder, { seeds, faults: shardFaults });
       t.is(faults["split-partition"], 2 * seeds);
@@ -433,7 +436,7 @@ test.serial("iterators expire and records are trimmed once their time has passed
   t.is(failure, undefined);
 });
 
-test("GetRecords returns each record once and in order while a stream server is lost", async (t) => {
+test("GetRecords returns each record once and in order while a stream server is lost [slow]", async (t) => {
   const interval = { from: seconds(2), until: seconds(9) };
   const servers = ["streams-a", "streams-b", "streams-c"];
   const storage = ["storage-a-1", "storage-b-1", "storage-c-1"];

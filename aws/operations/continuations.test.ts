@@ -124,7 +124,7 @@ const pkIs = (name: string, value: string) => ({
 });
 const isFirstPk = ({ pk }: Row) => pk === "pk-0";
 
-test("no continuation value loses or repeats an item", async (t) => {
+test("no continuation value loses or repeats an item [slow]", async (t) => {
   const counts = new Map<string, number>();
   const all = sortKeys(items);
   await everySeedPasses(

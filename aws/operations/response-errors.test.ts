@@ -42,7 +42,7 @@ for (const [operation, OnDemandThroughput] of [
   ["putItem", { MaxWriteRequestUnits: 1 }],
   ["getItem", { MaxReadRequestUnits: 1 }],
 ] as const) {
-  test(`${operation} above a table's on-demand maximum gets an error that names it`, async (t) => {
+  test(`${operation} above a table's on-demand maximum gets an error that names it [check]`, async (t) => {
     const table = {
       TableName,
       KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],

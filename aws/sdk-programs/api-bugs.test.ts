@@ -21,7 +21,7 @@ async function findFailure(program: Program, faults: "random" | "strict", expect
 }
 
 for (const [name, { mode, fault, create }] of Object.entries(apiBugs)) {
-  test.serial(`${mode} faults find ${name}, and the fix passes in both modes`, async (t) => {
+  test.serial(`${mode} faults find ${name}, and the fix passes in both modes [slow]`, async (t) => {
     for (const faults of new Set([mode, "strict"] as const)) {
       const failure = await findFailure(create(false), faults, fault);
       t.regex(failure.message, /^the bug/);
@@ -61,7 +61,7 @@ test.serial("a passing test names the scan that mishandles a short page", async 
 const TableName = "books";
 const Key = { shelf: "a", slot: 1 };
 
-test.serial("seeds reorder the keys and sets of a Lambda event", async (t) => {
+test.serial("seeds reorder the keys and sets of a Lambda event [slow]", async (t) => {
   const seen = new Set<string>();
   const StreamSpecification = { StreamEnabled: true, StreamViewType: "NEW_IMAGE" };
   const program: Program = async (world) => {
@@ -85,20 +85,23 @@ test.serial("seeds reorder the keys and sets of a Lambda event", async (t) => {
   ]);
 });
 
-test.serial("strict seeds inject conflicts into later writes, but not into fixtures", async (t) => {
-  const conflicts = new Set<string>();
-  const note = (name: string) => (error: Error) =>
-    error.name === "TransactionConflictException" && conflicts.add(name);
-  const program: Program = async (world) => {
-    const db = connect(world);
-    const Put = { TableName, Item: Key };
-    await db.put(Put).catch(note("fixture"));
-    await db.transactWrite({ TransactItems: [{ Put }] }).catch(note("transaction"));
-    await db.put(Put).catch(note("later"));
-  };
-  await everySeedPasses(program, { ...options, faults: "strict" });
-  t.deepEqual([...conflicts], ["later"]);
-});
+test.serial(
+  "strict seeds inject conflicts into later writes, but not into fixtures [slow]",
+  async (t) => {
+    const conflicts = new Set<string>();
+    const note = (name: string) => (error: Error) =>
+      error.name === "TransactionConflictException" && conflicts.add(name);
+    const program: Program = async (world) => {
+      const db = connect(world);
+      const Put = { TableName, Item: Key };
+      await db.put(Put).catch(note("fixture"));
+      await db.transactWrite({ TransactItems: [{ Put }] }).catch(note("transaction"));
+      await db.put(Put).catch(note("later"));
+    };
+    await everySeedPasses(program, { ...options, faults: "strict" });
+    t.deepEqual([...conflicts], ["later"]);
+  },
+);
 
 test.serial("a fault that shrinking leaves without effect is not blamed", async (t) => {
   const program: Program = async (world) => {

@@ -80,7 +80,7 @@ const faulty: Record<string, readonly [Program, string]> = {
   "an unread page in a process": [(world) => world.process("worker", list(false)), "Query"],
 };
 for (const [name, [program, operation]] of Object.entries(faulty)) {
-  test.serial(`${name} gets a notice whose options replay it`, async (t) => {
+  test.serial(`${name} gets a notice whose options replay it [check]`, async (t) => {
     const { notices, summary } = await pass(program);
     t.regex(
       notices,
@@ -128,15 +128,18 @@ test.serial("the manual shows the actual notice", async (t) => {
   );
 });
 
-test.serial("repeated calls share a probe, and calls beyond the budget are listed", async (t) => {
-  const { notices, runs } = await pass(async (world) => {
-    const db = await fill(world);
-    for (const name of "aaabcdefg")
-      await db.scan({ ...read, FilterExpression: `attribute_exists(${name})` });
-  });
-  t.is(runs, 2 + 5);
-  t.regex(notices, /^(quorate: not tested: paging of Scan books at .*only 5 calls.*\n){2}$/);
-});
+test.serial(
+  "repeated calls share a probe, and calls beyond the budget are listed [slow]",
+  async (t) => {
+    const { notices, runs } = await pass(async (world) => {
+      const db = await fill(world);
+      for (const name of "aaabcdefg")
+        await db.scan({ ...read, FilterExpression: `attribute_exists(${name})` });
+    });
+    t.is(runs, 2 + 5);
+    t.regex(notices, /^(quorate: not tested: paging of Scan books at .*only 5 calls.*\n){2}$/);
+  },
+);
 
 test.serial("quiet tests and tests with exact faults get no extra runs", async (t) => {
   t.like(await pass(list(false), { quiet: true }), { notices: "", runs: 2 });

@@ -48,7 +48,7 @@ test.serial(
 );
 
 test.serial(
-  "the fixed program passes on every seed, and so does the original with the calm option",
+  "the fixed program passes on every seed, and so does the original with the calm option [slow]",
   async (t) => {
     await everySeedPasses(readsBack(true), { tables: [orders], seeds: 50, quiet: true });
     await everySeedPasses(readsBack(false), {
@@ -105,7 +105,7 @@ test.serial(
   },
 );
 
-test.serial("replicas stay behind for as long as lag says, and no longer", async (t) => {
+test.serial("replicas stay behind for as long as lag says, and no longer [slow]", async (t) => {
   const staleAt = new Set<number>();
   const program: Program = async (world) => {
     const db = connect(world);
@@ -125,7 +125,7 @@ test.serial("replicas stay behind for as long as lag says, and no longer", async
   t.deepEqual([...staleAt], [4_500]);
 });
 
-test.serial("only strict faults cut a small result into pages", async (t) => {
+test.serial("only strict faults cut a small result into pages [slow]", async (t) => {
   const program: Program = async (world) => {
     const db = connect(world);
     for (const id of "abc") await db.put({ TableName: "things", Item: { id } });

@@ -13,7 +13,7 @@ const examples = fileURLToPath(new URL("../../docs/your-own-code/", import.meta.
 const files = readdirSync(examples).filter((name) => name.endsWith(".js"));
 
 for (const file of files.filter((name) => name.endsWith(".test.js"))) {
-  test.serial(`${file} finds its bug within 100 seeds, and the fix passes`, (t) => {
+  test.serial(`${file} finds its bug within 100 seeds, and the fix passes [slow]`, (t) => {
     const { directory, run } = consumer(t);
     for (const each of files) copyFileSync(join(examples, each), join(directory, each));
     const { status, printed } = run(file);

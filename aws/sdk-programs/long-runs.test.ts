@@ -55,7 +55,7 @@ function measureStateSize({ simulation: { world } }: OpenRegion): number {
     .reduce((sum, { state, disk }) => sum + canonicalText([state, disk]).length, 0);
 }
 
-test("a run of 20,000 calls retains no more state than one of 5,000", async (t) => {
+test("a run of 20,000 calls retains no more state than one of 5,000 [slow]", async (t) => {
   const weights: number[] = [];
   const one = { ":one": { N: "1" } };
   const program = async (ask: Ask): Promise<void> => {
@@ -90,7 +90,7 @@ test("a run of 20,000 calls retains no more state than one of 5,000", async (t) 
   t.true(weights[3]! < 1.5 * weights[0]!, `${weights}`);
 });
 
-test("old stream records use little memory and remain readable, even after a crash", async (t) => {
+test("old stream records use little memory and remain readable, even after a crash [slow]", async (t) => {
   const writes = 4_500;
   const tables = [
     { ...table, StreamSpecification: { StreamEnabled: true, StreamViewType: "NEW_IMAGE" } },

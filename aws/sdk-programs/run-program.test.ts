@@ -33,7 +33,7 @@ const run = (program: Program, more: Partial<ProgramOptions> = {}) =>
 
 const read = new GetItemCommand({ TableName: "orders", Key: { id: { S: "o-1" } } });
 
-test("an hour of timers, dates and waiters passes instantly, and the SDK client gets its responses", async (t) => {
+test("an hour of timers, dates and waiters passes instantly, and the SDK client gets its responses [slow]", async (t) => {
   const before = Date.now();
   const { failure, length, history } = await run(async ({ client }) => {
     const start = Date.now();

@@ -34,7 +34,7 @@ test("a client that is created once uses the Region of whichever run calls it", 
   t.is(runs, 4);
 });
 
-test("outside a run, the client has its own Region in which tables can be created", async (t) => {
+test("outside a run, the client has its own Region in which tables can be created [slow]", async (t) => {
   await client.send(new CreateTableCommand(orders));
   await waitUntilTableExists(
     { client, maxWaitTime: 30, minDelay: 1, maxDelay: 1 },

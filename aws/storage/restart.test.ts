@@ -116,7 +116,7 @@ async function readEverything(server: TestServer): Promise<unknown> {
 
 for (const seed of [1, 2, 3, 4]) {
   const calm = seed % 2 === 0;
-  test(`a restart after random calls finds the same state (seed ${seed})`, async (t) => {
+  test(`a restart after random calls finds the same state (seed ${seed}) [slow]`, async (t) => {
     const [folder, draw] = [createFolder(t), createDraw(seed)];
     const tables = names.map((name) => defineTable(name, sorted));
     let server = await openFolder(folder, { seed, calm, tables });
@@ -137,7 +137,7 @@ for (const seed of [1, 2, 3, 4]) {
 }
 
 for (const seed of [1, 2, 3]) {
-  test(`under faults, every prefix of the log has only whole transactions (seed ${seed})`, async (t) => {
+  test(`under faults, every prefix of the log has only whole transactions (seed ${seed}) [slow]`, async (t) => {
     const [folder, draw] = [createFolder(t), createDraw(seed)];
     const tables = names.map((name) => defineTable(name, sorted));
     const server = await openFolder(folder, { seed, calm: false, intensity: 5, tables });

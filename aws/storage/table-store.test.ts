@@ -91,7 +91,7 @@ test("reads and restarts write nothing, and a write appends only its item", asyn
   );
 });
 
-test("the log is compacted when it outgrows the data", async (t) => {
+test("the log is compacted when it outgrows the data [slow]", async (t) => {
   const { folder, server, path } = await openOrders(t);
   const text = (version: number) => ({ S: `${version}`.padEnd(300_000, "x") });
   for (let version = 0; version < 15; version += 1) {
@@ -178,7 +178,7 @@ test("tables with long names, or names that differ only in case, are kept", asyn
   for (const name of names) t.deepEqual(await next.scan(name), [{ id: { S: name } }]);
 });
 
-test("TTL deletes a loaded item, and the deletion is saved", async (t) => {
+test("TTL deletes a loaded item, and the deletion is saved [slow]", async (t) => {
   const { folder, server } = await openOrders(t);
   const TimeToLiveSpecification = { Enabled: true, AttributeName: "until" };
   await server.skip("1min");
@@ -197,7 +197,7 @@ test("TTL deletes a loaded item, and the deletion is saved", async (t) => {
   t.deepEqual(await (await openFolder(folder)).scan(TableName), [{ id: { S: "b" } }]);
 });
 
-test("writes are saved while partitions split", async (t) => {
+test("writes are saved while partitions split [slow]", async (t) => {
   const { folder } = await openOrders(t);
   const store = await openTableStore(folder, 0);
   const account = createAccount();

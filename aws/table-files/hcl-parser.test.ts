@@ -19,7 +19,7 @@ function chain(length: number, first: string, next: (previous: string) => string
 
 const read = (text: string) => parseTable(text, { from: "main.tf" }).described;
 
-test("a value that doubles with each local is rejected at the limit", (t) => {
+test("a value that doubles with each local is rejected at the limit [slow]", (t) => {
   t.throws(() => read(chain(30, '"xx"', (each) => `"\${${each}}\${${each}}"`)), {
     name: "InputError",
     message: /^cannot evaluate main\.tf: local\.a19 has a value with more than 1,000,000 char/,
@@ -31,11 +31,11 @@ test("a value that doubles with each local is rejected at the limit", (t) => {
   });
 });
 
-test("a local is evaluated once, however often it is used", (t) => {
+test("a local is evaluated once, however often it is used [slow]", (t) => {
   t.is(read(chain(50, '"day"', (each) => `coalesce(${each}, ${each})`)).sortKey, "day");
 });
 
-test("depth, instances, expressions and source text are limited", (t) => {
+test("depth, instances, expressions and source text are limited [slow]", (t) => {
   for (const [source, message] of [
     [chain(300, '"day"', (each) => each), /is nested in more than 400 expressions/],
     [table("count = 2001"), /more than 2,000 DynamoDB and auto scaling resources/],
@@ -47,7 +47,7 @@ test("depth, instances, expressions and source text are limited", (t) => {
   }
 });
 
-test("nested dynamic blocks stop at the limit on steps", (t) => {
+test("nested dynamic blocks stop at the limit on steps [slow]", (t) => {
   const blocks =
     'dynamic "ttl" {\nfor_each = local.list\ncontent {\n'.repeat(6) + "}\n}\n".repeat(6);
   t.throws(() => read(`locals { list = [${"1,".repeat(100)}] }${table(blocks)}`), {
@@ -55,7 +55,7 @@ test("nested dynamic blocks stop at the limit on steps", (t) => {
   });
 });
 
-test("a crash of the parser is reported, and the next file is read", (t) => {
+test("a crash of the parser is reported, and the next file is read [slow]", (t) => {
   t.throws(() => read(table(`range_key = ${"[".repeat(50_000)}${"]".repeat(50_000)}`)), {
     name: "InputError",
     message: /^cannot read main\.tf: the HCL parser failed \(/,
@@ -75,12 +75,12 @@ function parseInProcess(nodeFlags: readonly string[], setup: string, source: str
   );
 }
 
-test("a parser that cannot allocate its memory fails at once with the cause", (t) => {
+test("a parser that cannot allocate its memory fails at once with the cause [slow]", (t) => {
   const { stderr } = parseInProcess(["--wasm-max-mem-pages=1"], "", table(""));
   t.regex(stderr, /the HCL parser failed \(WebAssembly.*memory.*ulimit -v/i);
 });
 
-test("a slow machine does not make a valid file an error", (t) => {
+test("a slow machine does not make a valid file an error [slow]", (t) => {
   // The first 300 timeouts expire at once, while the process works.
   const setup = `const { wait } = Atomics; let timeouts = 0;
     Atomics.wait = (cells, index, value, timeout) => {
@@ -92,7 +92,7 @@ test("a slow machine does not make a valid file an error", (t) => {
   t.is(stdout, "notes\n", stderr);
 });
 
-test("a parser thread that never starts is an error and not a hang", (t) => {
+test("a parser thread that never starts is an error and not a hang [slow]", (t) => {
   const setup = 'Atomics.wait = () => "timed-out"';
   t.regex(parseInProcess([], setup, table("")).stderr, /parser failed \(its thread did not start/);
 });

@@ -24,7 +24,7 @@ async function runBoth(t: ExecutionContext, name: string, command: string, flags
   return [await run(name), await run("copy.yaml")];
 }
 
-test("a name takes a path, as its copy does", async (t) => {
+test("a name takes a path, as its copy does [slow]", async (t) => {
   const [named, copy] = await runBoth(t, "leader-crash", "run", "--set faults.0.for=2s --for 8s");
   t.like(named.cases[0].faults[0], { from: 5e6, until: 7e6 });
   t.like(copy, { code: named.code, fingerprint: named.fingerprint });
@@ -35,14 +35,14 @@ test("a name and its copy have one verdict if a flag cuts the timeline", async (
   t.like(copy, { code: named.code, verdict: named.verdict, fingerprint: named.fingerprint });
 });
 
-test("a copy with cases is compared like the original", async (t) => {
+test("a copy with cases is compared like the original [slow]", async (t) => {
   const flags = "--systems dynamodb-partition,dynamo --rate 5/s --length 8s";
   const [named, copy] = await runBoth(t, "network-partition", "compare", flags);
   t.is(copy.code, 0);
   t.deepEqual(copy.systems, named.systems);
 });
 
-test("an edited copy of a topic holds, and has no sentence about the original", async (t) => {
+test("an edited copy of a topic holds, and has no sentence about the original [slow]", async (t) => {
   const cli = createTestCli(t).with({
     scenarios: new URL("../../scenarios/catalog/", import.meta.url),
   });
@@ -63,7 +63,7 @@ test("an edited copy of a topic holds, and has no sentence about the original", 
   }
 });
 
-test("an edited expectation applies to a demonstration with edited faults", async (t) => {
+test("an edited expectation applies to a demonstration with edited faults [slow]", async (t) => {
   const flags = "--set faults.0.for=2s --set expect.maxOutage=100ms --seed 1 --no-report";
   t.is((await createCli(t)(`run leader-crash ${flags}`)).code, 1);
 });
@@ -74,7 +74,7 @@ test("an invalid path of a name is a usage error", async (t) => {
   t.regex(err, /faults has no entry "1": expected faults\.0/);
 });
 
-test("a path keeps the cases that expect only a failure", async (t) => {
+test("a path keeps the cases that expect only a failure [slow]", async (t) => {
   const { code, out } = await createCli(t)(
     "plan burst-capacity --set table.wcu=30 --max-throttled 1% --no-report",
   );
@@ -89,7 +89,7 @@ cases:
   - { name: healthy }
   - { name: crash, faults: [{ at: 1s, crash: leader }], duration: 2s }`;
 
-test("each case of a file is a column with the fingerprint of its run", async (t) => {
+test("each case of a file is a column with the fingerprint of its run [slow]", async (t) => {
   const type = createCli(t, { "f.yaml": cases });
   const read = async (command: string) =>
     JSON.parse((await type(`${command} f.yaml --seed 1 --no-report --json`)).out);
@@ -107,7 +107,7 @@ test("each case of a file is a column with the fingerprint of its run", async (t
   t.like((await read("run --system dynamo")).cases, [{ system: "dynamo" }, { system: "dynamo" }]);
 });
 
-test("a case that no plan supports makes the advice and the outcome unknown", async (t) => {
+test("a case that no plan supports makes the advice and the outcome unknown [slow]", async (t) => {
   const type = createCli(t, {
     "f.yaml": `systems: [dynamodb]
 table: { wcu: 100 }
@@ -149,7 +149,7 @@ test("explore does not pass an expectation that it cannot check", async (t) => {
   t.regex((await type("explore g.yaml --set duration=1s")).err, /duration is a path/);
 });
 
-test("fuzz finds faults that violate a file's expectation, and its command repeats them", async (t) => {
+test("fuzz finds faults that violate a file's expectation, and its command repeats them [slow]", async (t) => {
   const type = createCli(t, { "f.yaml": gate });
   t.is((await type("run f.yaml --seed 1 --no-report")).code, 0);
   const { code, out } = await type("fuzz f.yaml --seeds 1..5 --jobs 1 --no-shrink");

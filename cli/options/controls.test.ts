@@ -39,7 +39,7 @@ function setUp(t: ExecutionContext, text = file(true)) {
   return { type, run };
 }
 
-test("the file's own value is offered, and texts have the values that ran", async (t) => {
+test("the file's own value is offered, and texts have the values that ran [slow]", async (t) => {
   const { run } = setUp(t);
   t.like(await run("own.yaml"), {
     code: 0,
@@ -53,7 +53,7 @@ test("the file's own value is offered, and texts have the values that ran", asyn
   });
 });
 
-test("a listed value keeps the answer and skips bounds and control runs, by any of its names", async (t) => {
+test("a listed value keeps the answer and skips bounds and control runs, by any of its names [slow]", async (t) => {
   const { run } = setUp(t);
   const named = await run("own.yaml --set pace=busy --set quorum=3 --set lease=1s");
   t.like(named, { code: 0, sentence: "It ran at busy, with W=3 and 1 s." });
@@ -83,7 +83,7 @@ test("any other change gives a generated summary, and labels still follow it", a
   }
 });
 
-test("another file's bounds always apply, and so does an expectation in a path", async (t) => {
+test("another file's bounds always apply, and so does an expectation in a path [slow]", async (t) => {
   t.is((await setUp(t, file(false)).run("own.yaml --set pace=busy")).code, 1);
   const { run } = setUp(t);
   const bound = "own.yaml --set pace=busy --set expect.metrics.writeLatencyP50.max";
@@ -110,7 +110,7 @@ test("a demonstration on a system without a control's setting does not offer tha
   t.is((await type("run own.yaml --set lease=1s")).code, 254);
 });
 
-test("without its answer, a topic's outcome still names the loss of another case", async (t) => {
+test("without its answer, a topic's outcome still names the loss of another case [slow]", async (t) => {
   const line = "run quorum-writes --set leaderLease=1500ms --seed 1 --no-report --quiet";
   t.regex(
     (await setUp(t).type(line)).out,
@@ -118,7 +118,7 @@ test("without its answer, a topic's outcome still names the loss of another case
   );
 });
 
-test("a wrong control, label or value names its cause", async (t) => {
+test("a wrong control, label or value names its cause [slow]", async (t) => {
   for (const [text, replacement, message] of [
     [
       "set: leaderLease",
@@ -170,7 +170,7 @@ controls: { shards: { set: workload.shards, values: [1, 4] } }`;
   t.is(controls, undefined);
 });
 
-test("a topic accepts its controls in --set and --vary, and list shows them", async (t) => {
+test("a topic accepts its controls in --set and --vary, and list shows them [slow]", async (t) => {
   const { type, run } = setUp(t);
   const { out } = await type("run hot-partition-throttling --seed 7 --set shards=5 --no-report");
   t.regex(out, /^ {2}key in 5 shards +none$/m);

@@ -15,7 +15,7 @@ interface Ran {
 const words = ["run", "all-well", "--seed", "7"];
 const crash = { kind: "crash", machine: "storage-c", from: 90_000, until: 90_500 };
 
-test("--faults random gives the same faults as --weather with the same intensity", async (t) => {
+test("--faults random gives the same faults as --weather with the same intensity [slow]", async (t) => {
   const ran = async (...flags: readonly string[]): Promise<Ran> =>
     JSON.parse(
       (await createTestCli(t).type(...words, ...flags, "--json", "--no-report")).out,
@@ -26,7 +26,7 @@ test("--faults random gives the same faults as --weather with the same intensity
   t.is((await ran("--faults", "random")).fingerprint, (await ran("--weather", "1")).fingerprint);
 });
 
-test("a schedule replaces the scenario's faults, and the run replays without the file", async (t) => {
+test("a schedule replaces the scenario's faults, and the run replays without the file [slow]", async (t) => {
   const made = createTestCli(t);
   const file = join(made.directory, "storm.json");
   writeFileSync(file, `\uFEFF${JSON.stringify([crash])}\r\n`);

@@ -18,7 +18,7 @@ const start = [
   { at: "1.2s", heal: "all" },
 ];
 
-test("--faults takes a timeline with roles, groups and heals, and the run replays", async (t) => {
+test("--faults takes a timeline with roles, groups and heals, and the run replays [slow]", async (t) => {
   const { code, err, type } = await run(t, [...start, { at: "2s", "step-down": "leader" }]);
   t.is(code, 0, err);
   t.like(await type("replay", "run"), { code: 0 });
@@ -35,7 +35,7 @@ for (const [entry, message] of [
   });
 }
 
-test("--faults reports an entry that had no effect", async (t) => {
+test("--faults reports an entry that had no effect [slow]", async (t) => {
   const idle = [
     { at: "1.5s", heal: "all" },
     { at: "2s", "slow-disk": "router-a" },
@@ -46,7 +46,7 @@ test("--faults reports an entry that had no effect", async (t) => {
   t.regex(out.replace(/\s+/g, " "), /had no effect on dynamodb, because the machine did not use a/);
 });
 
-test("a schedule in the long form may have faults without effect", async (t) => {
+test("a schedule in the long form may have faults without effect [slow]", async (t) => {
   const fault = { kind: "torn-write", machine: "storage-a-1", from: "1s", until: "2s" };
   t.like(await run(t, [fault]), { code: 0 });
 });

@@ -53,7 +53,7 @@ for (const line of [
   "film a.yaml --seed 1",
   "shrink a.yaml --seed 1",
 ]) {
-  test(`--parameter sets a scenario file's table and stores no secret: ${line}`, async (t) => {
+  test(`--parameter sets a scenario file's table and stores no secret: ${line} [check]`, async (t) => {
     const { run, listFiles } = setUp(t);
     const { out, err, code } = await run(`${line} ${parameters}`);
     t.true(code <= 2, err);
@@ -65,7 +65,7 @@ for (const line of [
   });
 }
 
-test("a run repeats with its printed command, a copy of its file, or no files", async (t) => {
+test("a run repeats with its printed command, a copy of its file, or no files [slow]", async (t) => {
   const { run, write, directory } = setUp(t);
   const result = JSON.parse((await run(`run a.yaml --seed 1 --out out --json ${parameters}`)).out);
   t.is(
@@ -81,7 +81,7 @@ test("a run repeats with its printed command, a copy of its file, or no files", 
   t.regex((await run("advise out --json")).out, /37/);
 });
 
-test("the cells of a fault matrix keep the parameters of a scenario file's table", async (t) => {
+test("the cells of a fault matrix keep the parameters of a scenario file's table [slow]", async (t) => {
   const { run, listFiles } = setUp(t);
   const { err, code } = await run(
     `run a.yaml --faults each --max-events 500 --out out ${parameters}`,

@@ -22,7 +22,7 @@ async function expectRefusal(
   t.regex(err.replace(/\s+/g, " "), message);
 }
 
-test("too many faults are refused before their YAML is parsed", async (t) => {
+test("too many faults are refused before their YAML is parsed [slow]", async (t) => {
   // The parser would report the last line.
   const text = `${"- { at: 1s, crash: a }\n".repeat(200_000)}]`;
   const message = /f\.yaml: the run has 200,000 faults, and the limit is 125,000/;
@@ -100,14 +100,14 @@ for (const [format, start, subject] of [
   });
 }
 
-test("a long line is refused in a gzip file", async (t) => {
+test("a long line is refused in a gzip file [slow]", async (t) => {
   const members = Array<Buffer>(200).fill(gzipSync(megabyte));
   const content = Buffer.concat([gzipSync("time,operation,key\n"), ...members]);
   const message = /log\.gz: line 2 exceeds the limit of 32 million characters/;
   await expectRefusal(t, "plan --workload log.gz", content, message);
 });
 
-test("a JSON document on one line may be longer than the limit on an entry", (t) => {
+test("a JSON document on one line may be longer than the limit on an entry [slow]", (t) => {
   const padding = " ".repeat(1e6);
   const log = readLogText(["[", ...Array(33).fill(`${request},${padding}`), `${request}]`]);
   t.like(log, { rejectedCount: 0, times: { length: 34 } });

@@ -54,7 +54,7 @@ function setUp(t: ExecutionContext) {
   return { directory, run, readOutput };
 }
 
-test("every command whose error recommends --parameter has that option", async (t) => {
+test("every command whose error recommends --parameter has that option [slow]", async (t) => {
   const { directory, run } = setUp(t);
   const recommending = new Set<string>();
   for (const { name, load } of commands) {
@@ -87,7 +87,7 @@ test("explore repeats its search with the printed parameters", async (t) => {
   t.is((await run(`${replay} --json`)).out, out);
 });
 
-test("a failure of fuzz repeats with its printed command and its shrunk file", async (t) => {
+test("a failure of fuzz repeats with its printed command and its shrunk file [slow]", async (t) => {
   const { run, readOutput } = setUp(t);
   const { code, out, err } = await run(
     `fuzz a.yaml --seeds 1..2 --jobs 1 --bug ack-before-quorum --out out --parameter Units=37 ${secrets}`,

@@ -43,7 +43,7 @@ for (const [command, ...flags] of [
   });
 }
 
-test("a fault matrix with 400 varied values is rejected at its limit", async (t) => {
+test("a fault matrix with 400 varied values is rejected at its limit [slow]", async (t) => {
   const values = Array.from({ length: 400 }, (_, index) => `${1_000 + index}ms`);
   const flags = ["--faults", "each", "--vary", `client.timeout=${values}`];
   const { code, err } = await createCli(t).type("run", "small.yaml", ...flags);
@@ -66,7 +66,7 @@ for (const [expected, command, ...flags] of [
 const crash = { kind: "crash", machine: "storage-a-1", from: 1, until: 2 } as const;
 
 for (const command of ["run", "sweep", "compare"]) {
-  test(`${command} rejects a fault file with too many faults`, async (t) => {
+  test(`${command} rejects a fault file with too many faults [slow]`, async (t) => {
     const { type, directory } = createCli(t);
     writeFileSync(join(directory, "f.json"), JSON.stringify(Array(125_001).fill(crash)));
     const { code, err } = await type(command, "small.yaml", "--faults", "f.json");

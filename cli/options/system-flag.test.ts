@@ -7,7 +7,7 @@ const createCli = (t: ExecutionContext) =>
 
 const short = ["--seed", "7", "--for", "1s"];
 
-test("a run on another database prints its flag in the replay line, and replays", async (t) => {
+test("a run on another database prints its flag in the replay line, and replays [slow]", async (t) => {
   const { type } = createCli(t);
   const run = await type(
     "run",
@@ -32,7 +32,7 @@ test("mysql selects the relational database with its engine", async (t) => {
   t.regex(out, /engine[ =]+mysql/);
 });
 
-test("sweep workers run the other database", async (t) => {
+test("sweep workers run the other database [slow]", async (t) => {
   const { type } = createCli(t);
   const flags = ["--system", "dynamo", "--seeds", "1..2", "--for", "1s", "--jobs", "2"];
   const { code, out, err } = await type("sweep", "leader-crash", ...flags);
@@ -54,7 +54,7 @@ for (const [system, message] of [
 
 const failover = "run leader-election --system mongodb --seed 7";
 
-test("a demonstration's fault lasts until the other database has failed over", async (t) => {
+test("a demonstration's fault lasts until the other database has failed over [slow]", async (t) => {
   const { type } = createCli(t);
   const { code, out } = await type(...`${failover} --report x.html`.split(" "));
   t.is(code, 0);
@@ -63,7 +63,7 @@ test("a demonstration's fault lasts until the other database has failed over", a
   t.is((await type("replay", "x.html")).code, 0);
 });
 
-test("an option that sets the times keeps the fault as it is written", async (t) => {
+test("an option that sets the times keeps the fault as it is written [slow]", async (t) => {
   const { type } = createCli(t);
   for (const flags of ["--duration 6s", "--for 6s", "--set faults.0.for=4s", "--set duration=6s"]) {
     const given = flags.replace("faults.", "cases.0.faults.");
@@ -74,7 +74,7 @@ test("an option that sets the times keeps the fault as it is written", async (t)
   }
 });
 
-test("a run of 0.6.0 on another database replays with its short fault", async (t) => {
+test("a run of 0.6.0 on another database replays with its short fault [slow]", async (t) => {
   const file = new URL("../test/released/0.6.0/other-system.json", import.meta.url);
   const { code, out } = await createCli(t).type("replay", fileURLToPath(file));
   t.is(code, 0, out);

@@ -118,7 +118,7 @@ test("a path changes only one use of a YAML anchor", async (t) => {
   );
 });
 
-test("a run with paths equals that of the edited file, including its capacity answer", async (t) => {
+test("a run with paths equals that of the edited file, including its capacity answer [slow]", async (t) => {
   const file = (wcu: string) =>
     `systems: dynamodb\nworkload: { rate: 20/s }\nduration: 2s\ntable: { wcu: 50, indexes: [{ partitionKey: state${wcu} }] }\n`;
   const { run, type } = withFiles(
@@ -133,7 +133,7 @@ test("a run with paths equals that of the edited file, including its capacity an
   t.regex((await type("plan a.yaml --no-report")).out, /Unknown.*other values of table/);
 });
 
-test("a baseline keeps table changes and the duration, and skips expectations about faults", async (t) => {
+test("a baseline keeps table changes and the duration, and skips expectations about faults [slow]", async (t) => {
   const start =
     "systems: dynamodb\nworkload: { rate: 2/s }\ntable: { partitions: 1 }\nfaults:\n- { at: 1s, add-index: { partitionKey: day } }\n";
   const expect =
@@ -148,7 +148,7 @@ test("a baseline keeps table changes and the duration, and skips expectations ab
   t.deepEqual(baseline, await run("b.yaml"));
 });
 
-test("one run of a point can be stored, traced, animated and shrunk", async (t) => {
+test("one run of a point can be stored, traced, animated and shrunk [slow]", async (t) => {
   const { type } = withFiles(t, `${crash}vary: { faults.0.at: [1s, 1234ms] }`);
   const point = "a.yaml --seed 1 --set faults.0.at=1234ms";
   for (const [index, flags] of [point, `${point} --faults none`].entries()) {

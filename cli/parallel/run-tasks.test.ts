@@ -45,7 +45,7 @@ test("short tasks start no thread by default", async (t) => {
   t.deepEqual(results, [...Array(20).keys()]);
 });
 
-test("the main thread yields a worker's result during a cooperative task of its own", async (t) => {
+test("the main thread yields a worker's result during a cooperative task of its own [slow]", async (t) => {
   const io = {
     ...memoryIo({ directory: ".", scenarios: fixtures }),
     receivesSignals: true as const,
@@ -85,14 +85,14 @@ async function performAsWorker(io: Io, { kind, input, count }: Omit<TaskList<unk
 const toReports = (results: readonly unknown[]) =>
   results.map((result, index) => ({ index, result }));
 
-test("a worker reports a failed task without a result, and continues", async (t) => {
+test("a worker reports a failed task without a result, and continues [slow]", async (t) => {
   const io = memoryIo({ directory: createTestCli(t).directory });
   const input = createSiteInput(io.directory, ["missing", "absent"]);
   const reports = await performAsWorker(io, { kind: "site", input, count: 2 });
   t.deepEqual(reports, [{ index: 0 }, { index: 1 }]);
 });
 
-test("a worker evaluates claims as the main thread does", async (t) => {
+test("a worker evaluates claims as the main thread does [slow]", async (t) => {
   const io = memoryIo({ directory: ".", scenarios: fixtures });
   const flags = { seeds: "2..3", maxEvents: "500", report: true, color: false };
   const plans = planClaims(io, readClaimIds(["W2,F3"]), await loadAllScenarios(io), flags);
@@ -102,7 +102,7 @@ test("a worker evaluates claims as the main thread does", async (t) => {
   t.deepEqual(await performAsWorker(io, tasks), toReports(results));
 });
 
-test("a worker compares systems as the main thread does", async (t) => {
+test("a worker compares systems as the main thread does [slow]", async (t) => {
   const io = memoryIo({ directory: "." });
   const flags = { systems: "dynamo,cassandra:ONE", length: "1s", faults: "random" };
   const request = await readComparison(io, "leader-crash", {
@@ -123,7 +123,7 @@ test("a worker compares systems as the main thread does", async (t) => {
   });
 });
 
-test("long tasks move to a worker, and the main thread repeats one that failed", async (t) => {
+test("long tasks move to a worker, and the main thread repeats one that failed [slow]", async (t) => {
   const { directory } = createTestCli(t);
   let now = 0;
   const io = memoryIo({ directory, scenarios: fixtures, now: () => new Date(now) });
@@ -183,7 +183,7 @@ for (const command of [
   "run all-well --seeds 1..3 --workload preset:ycsb-a --scale 0.01 --json",
   "run all-well --system mongodb --set readPreference=secondary --seeds 1..3 --workload preset:ycsb-a --scale 0.01 --json",
 ]) {
-  test.serial(`${command} gives the same output with one job and with two`, async (t) => {
+  test.serial(`${command} gives the same output with one job and with two [slow]`, async (t) => {
     const one = await runCommand(t, `${command} --jobs 1`);
     t.is(one.code, 0, one.err);
     t.deepEqual(await runCommand(t, `${command} --jobs 2`), one);

@@ -25,7 +25,7 @@ for (const [kind, line] of [
   ["sweep", "fuzz dynamo --seeds 1..1 --max-events 100"],
   ["matrix", matrix],
 ] as const)
-  test(`${line} can be repeated in a checkout with CRLF`, async (t) => {
+  test(`${line} can be repeated in a checkout with CRLF [slow]`, async (t) => {
     const { type, list, read, write, readAll } = createFolder(t);
     const { code } = await type(line);
     const names = list().filter((name) => !name.endsWith(".bin"));
@@ -41,7 +41,7 @@ for (const [kind, line] of [
     }
   });
 
-test("a matrix without a record is recognized with CRLF and byte order marks", async (t) => {
+test("a matrix without a record is recognized with CRLF and byte order marks [slow]", async (t) => {
   const { type, list, read, write, removeRecords } = createFolder(t);
   const { code } = await type(matrix);
   removeRecords();
@@ -52,7 +52,7 @@ test("a matrix without a record is recognized with CRLF and byte order marks", a
 });
 
 for (const record of ["missing", "damaged"])
-  test(`edited files get backups if the record is ${record}, and others do not`, async (t) => {
+  test(`edited files get backups if the record is ${record}, and others do not [slow]`, async (t) => {
     const { type, list, read, write, removeRecords } = createFolder(t);
     await type(run);
     const names = ["history.txt", "report.html"];
@@ -83,7 +83,7 @@ test("a single page backs up a folder's report that has no record", async (t) =>
   t.true(read("o/report.html.1.bak") === edited);
 });
 
-test("reindented and copied files get numbered backups, and an equal backup is reused", async (t) => {
+test("reindented and copied files get numbered backups, and an equal backup is reused [slow]", async (t) => {
   const { type, list, read, write, path, readAll } = createFolder(t);
   await type(run);
   const before = readAll();
@@ -152,7 +152,7 @@ for (const line of [
   "film all-well --seed 1 --out o/index.html",
   "stored o",
 ])
-  test(`${line} fills an empty file, and backs up only a changed page`, async (t) => {
+  test(`${line} fills an empty file, and backs up only a changed page [check]`, async (t) => {
     const { cli, type, list, read, write } = createFolder(t);
     await type(run, "o/run");
     const repeat = () => cli.type(...line.split(" "));
@@ -166,7 +166,7 @@ for (const line of [
     t.true(read("o/index.html.1.bak") === toCrlf(page));
   });
 
-test("an --out that names a changed file of a folder backs it up", async (t) => {
+test("an --out that names a changed file of a folder backs it up [slow]", async (t) => {
   const { cli, type, read, write } = createFolder(t);
   for (const line of [run, study]) for (const out of ["input", "o"]) await type(line, out);
   for (const [line, name] of [
@@ -198,7 +198,7 @@ test("an empty file is replaced, unless the command's output is redirected to it
   t.deepEqual(list().filter(isBackup), []);
 });
 
-test("two simultaneous runs wait for the lock, and leave one complete run", async (t) => {
+test("two simultaneous runs wait for the lock, and leave one complete run [slow]", async (t) => {
   const { cli, type, has, path, read, readAll } = createFolder(t);
   const line = "run small.yaml --rate 20/s --seed";
   await type(`${line} 1`);
@@ -225,7 +225,7 @@ test("two simultaneous runs wait for the lock, and leave one complete run", asyn
   t.deepEqual(readAll(), after);
 });
 
-test("of two simultaneous overviews, one is told that the folder is in use", async (t) => {
+test("of two simultaneous overviews, one is told that the folder is in use [slow]", async (t) => {
   const { type, read } = createFolder(t);
   const results = await Promise.all(
     [1, 2].map((seed) => type(`run all-well two-cases --seed ${seed}`)),
@@ -236,7 +236,7 @@ test("of two simultaneous overviews, one is told that the folder is in use", asy
     t.is(JSON.parse(read(`o/${name}/config.json`)).seed, results[0]!.code === 0 ? 1 : 2);
 });
 
-test("the locks of a killed command do not stop the next one", async (t) => {
+test("the locks of a killed command do not stop the next one [slow]", async (t) => {
   const { type, write, has } = createFolder(t);
   const { pid } = spawnSync(process.execPath, ["--version"]);
   const locks = [`o/${writeLock}`, "o/.quorate-overview.lock"];

@@ -12,7 +12,7 @@ for (const [line, page] of [
   ["run --claims F3", "all-well/report.html"],
   ["site all-well --jobs 1", "index.html"],
 ] as const) {
-  test(`--out lecture.html stays a folder, and a note names its ${page}: ${line}`, async (t) => {
+  test(`--out lecture.html stays a folder, and a note names its ${page}: ${line} [check]`, async (t) => {
     const { directory, type } = createTestCli(t);
     const { code, err } = await type(...line.split(" "), "--out", "lecture.html");
     const path = `lecture.html/${page}`;

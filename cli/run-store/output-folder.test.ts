@@ -15,7 +15,7 @@ for (const [first, second, example] of [
   [comparisonOfSeeds, comparison, "runs.csv"],
   ["site all-well two-cases", site, "two-cases.html"],
 ] as const) {
-  test(`${second} removes the rest of ${first}, and names each file`, async (t) => {
+  test(`${second} removes the rest of ${first}, and names each file [slow]`, async (t) => {
     const { type, write, list, read } = createFolder(t);
     const own = ["mine.html", join("cells", "mine.yaml"), join("1-all-well", "notes.txt")];
     for (const name of own) write(join("o", name), "mine");
@@ -32,7 +32,7 @@ for (const [first, second, example] of [
     t.true(removed.includes(example));
   });
 
-  test(`without a record, ${second} overwrites ${first} and removes nothing`, async (t) => {
+  test(`without a record, ${second} overwrites ${first} and removes nothing [slow]`, async (t) => {
     const { type, list, readAll, removeRecords } = createFolder(t);
     await type(first);
     removeRecords();
@@ -46,7 +46,7 @@ for (const [first, second, example] of [
 }
 
 for (const line of [sweep, matrix, `${sweep} --bug ack-before-quorum`]) {
-  test(`without a record, ${line} can be repeated`, async (t) => {
+  test(`without a record, ${line} can be repeated [slow]`, async (t) => {
     const { type, list, removeRecords } = createFolder(t);
     const { code } = await type(line);
     const before = list();
@@ -65,7 +65,7 @@ for (const [first, second] of [
   [overview, comparison],
   [matrix, run],
 ] as const) {
-  test(`${second} leaves the files of ${first} unchanged`, async (t) => {
+  test(`${second} leaves the files of ${first} unchanged [slow]`, async (t) => {
     const { type, readAll } = createFolder(t);
     await type(first);
     const before = readAll();
@@ -82,7 +82,7 @@ for (const [first, second] of [
   [comparisonOfSeeds, sweep],
   [sweep, comparisonOfSeeds],
 ] as const) {
-  test(`${second} overwrites the same names of ${first}, and removes nothing`, async (t) => {
+  test(`${second} overwrites the same names of ${first}, and removes nothing [slow]`, async (t) => {
     const { type, list, readAll } = createFolder(t);
     await type(first);
     const before = list();
@@ -98,7 +98,7 @@ for (const [first, second] of [
   });
 }
 
-test("an overview leaves dated runs, and the user's files in them", async (t) => {
+test("an overview leaves dated runs, and the user's files in them [slow]", async (t) => {
   const { type, write, readAll } = createFolder(t);
   await type(reportOnly, "o/20261231-all-well");
   write("o/20261231-all-well/history.txt", "my notes");
@@ -108,7 +108,7 @@ test("an overview leaves dated runs, and the user's files in them", async (t) =>
   t.like(readAll(), before);
 });
 
-test("output that was redirected over a run's file is kept", async (t) => {
+test("output that was redirected over a run's file is kept [slow]", async (t) => {
   const { type, write, read } = createFolder(t);
   await type(run);
   write("o/results.json", "");
@@ -131,7 +131,7 @@ for (const [line, name] of [
   [site, "index.html"],
   [site, "docs/tutorial.html"],
 ] as const) {
-  test(`${line} backs up an edited ${name}, and rejects the user's before any work`, async (t) => {
+  test(`${line} backs up an edited ${name}, and rejects the user's before any work [check]`, async (t) => {
     const { type, write, read, readAll } = createFolder(t);
     const { code } = await type(line);
     const text = read(`o/${name}`);
@@ -186,7 +186,7 @@ for (const [line, invalid] of [
   [comparisonOfSeeds, `${comparisonOfSeeds} --rate 900000/s --duration 1h`],
   [site, "site two-cases crashes"],
 ] as const) {
-  test(`${invalid} has no result, so the output of ${line} stays`, async (t) => {
+  test(`${invalid} has no result, so the output of ${line} stays [check]`, async (t) => {
     const { type, readAll } = createFolder(t);
     await type(line);
     const before = readAll();
@@ -195,7 +195,7 @@ for (const [line, invalid] of [
   });
 }
 
-test("a copy of a site's page stays", async (t) => {
+test("a copy of a site's page stays [slow]", async (t) => {
   const { type, write, read, has } = createFolder(t);
   await type(site);
   write("o/my-lecture.html", read("o/all-well.html"));
@@ -203,7 +203,7 @@ test("a copy of a site's page stays", async (t) => {
   t.deepEqual([has("o/all-well.html"), has("o/my-lecture.html")], [false, true]);
 });
 
-test("an overview that fails after its first run keeps the rest, and says that the page is old", async (t) => {
+test("an overview that fails after its first run keeps the rest, and says that the page is old [slow]", async (t) => {
   const { type, list } = createFolder(t);
   await type(overview);
   const before = list();
@@ -221,7 +221,7 @@ test("claims that end early keep the earlier runs of their scenarios", async (t)
   t.like(readAll(), before);
 });
 
-test("the earlier results are whole while a sweep has runs in its journal", async (t) => {
+test("the earlier results are whole while a sweep has runs in its journal [slow]", async (t) => {
   const { cli, type, readAll, has, read } = createFolder(t);
   await type(sweep);
   const before = readAll();
@@ -235,7 +235,7 @@ test("the earlier results are whole while a sweep has runs in its journal", asyn
   t.deepEqual(during, before);
 });
 
-test("an interrupted sweep replaces a finished one only after it is resumed", async (t) => {
+test("an interrupted sweep replaces a finished one only after it is resumed [slow]", async (t) => {
   const { cli, type, readAll, read } = createFolder(t);
   await type(sweep);
   const before = readAll();
@@ -249,7 +249,7 @@ test("an interrupted sweep replaces a finished one only after it is resumed", as
   t.is(read("o/results.jsonl").split("\n").length, 7);
 });
 
-test("a run into a folder of an overview keeps the overview, with a note", async (t) => {
+test("a run into a folder of an overview keeps the overview, with a note [slow]", async (t) => {
   const { type, list, has } = createFolder(t);
   await type(overview);
   t.is((await type(run, "o/other")).err, "");
@@ -262,7 +262,7 @@ test("a run into a folder of an overview keeps the overview, with a note", async
   t.deepEqual([has("o/1-all-well/report.html"), has("o/2-two-cases")], [true, false]);
 });
 
-test("a history that an earlier run left is not taken for that of the new run", async (t) => {
+test("a history that an earlier run left is not taken for that of the new run [slow]", async (t) => {
   const { cli, type, read, removeRecords } = createFolder(t);
   await type("run two-cases --seed 1");
   removeRecords();
@@ -277,7 +277,7 @@ test("a history that an earlier run left is not taken for that of the new run", 
   t.is((await cli.type("check", "o")).code, 0);
 });
 
-test("the files of replay --write-files and of stored are not taken for edits", async (t) => {
+test("the files of replay --write-files and of stored are not taken for edits [slow]", async (t) => {
   const { cli, type, list } = createFolder(t);
   await type(`${overview} --report-only`);
   await type(sweep);
@@ -289,7 +289,7 @@ test("the files of replay --write-files and of stored are not taken for edits", 
   t.deepEqual(list(), before);
 });
 
-test("a record cannot remove a file outside the folder", async (t) => {
+test("a record cannot remove a file outside the folder [slow]", async (t) => {
   const { type, write, path, has } = createFolder(t);
   await type(overview);
   renameSync(path("o/2-two-cases"), path("archive"));
@@ -305,7 +305,7 @@ test("a record cannot remove a file outside the folder", async (t) => {
   t.true(has("mine.txt"));
 });
 
-test("a cell that is the input of a matrix stays", async (t) => {
+test("a cell that is the input of a matrix stays [slow]", async (t) => {
   const { type, list } = createFolder(t);
   await type(matrix);
   const before = list();
@@ -314,7 +314,7 @@ test("a cell that is the input of a matrix stays", async (t) => {
   t.true(before.every((name) => list().includes(name)));
 });
 
-test("a shrunk scenario stays, but the next sweep's page does not link to it", async (t) => {
+test("a shrunk scenario stays, but the next sweep's page does not link to it [slow]", async (t) => {
   const { type, list, read } = createFolder(t);
   const line = `${sweep} --bug ack-before-quorum`;
   await type(line);
@@ -325,7 +325,7 @@ test("a shrunk scenario stays, but the next sweep's page does not link to it", a
   t.false(read("o/sweep.html").includes(shrunk));
 });
 
-test("an edited shrunk scenario gets a backup, and the user's file keeps its name", async (t) => {
+test("an edited shrunk scenario gets a backup, and the user's file keeps its name [slow]", async (t) => {
   const { type, list, read, write, removeRecords } = createFolder(t);
   const line = `${sweep} --bug ack-before-quorum`;
   await type(line);
@@ -340,7 +340,7 @@ test("an edited shrunk scenario gets a backup, and the user's file keeps its nam
   t.deepEqual([read(shrunk), read(shrunk.replace(".json", "-2.json"))], ["mine", text]);
 });
 
-test("a merge into a sweep's folder replaces only its file, and names the old summaries", async (t) => {
+test("a merge into a sweep's folder replaces only its file, and names the old summaries [slow]", async (t) => {
   const { cli, type, list, read } = createFolder(t);
   await type(sweep, "s/o");
   await type("sweep goes-wrong --seeds 1..1 --no-shrink", "shard");

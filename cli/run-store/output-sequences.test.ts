@@ -209,7 +209,7 @@ async function runSequence(t: ExecutionContext, steps: readonly Step[], seen: Se
   }
 }
 
-test("no sequence of commands loses a file of the user, or a result before its replacement", async (t) => {
+test("no sequence of commands loses a file of the user, or a result before its replacement [slow]", async (t) => {
   const seen = new Set<string>();
   const steps = fc.array(step, { minLength: 12, maxLength: 16 });
   await fc.assert(

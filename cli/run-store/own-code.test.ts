@@ -16,7 +16,7 @@ function receive(t: ExecutionContext) {
   return { ...user, send, hasRun: () => existsSync(user.path("ran")) };
 }
 
-test("no command loads code from the folder of a received file of any name [needs linux]", async (t) => {
+test("no command loads code from the folder of a received file of any name [needs linux] [slow]", async (t) => {
   const { type, path, write, send, hasRun, cli } = receive(t);
   symlinkSync("got", path("link"));
   symlinkSync("got/x.mjs", path("into.mjs"));

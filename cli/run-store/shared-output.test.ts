@@ -187,7 +187,7 @@ for (const line of [
   "run @s.yaml @cases.yaml --seeds 1..1 --jobs 1 --out @o",
   "run @s.yaml @cases.yaml --jobs 1 --out @o",
 ]) {
-  test(`no output has a secret, and no page an absolute path: ${line.replace(tableFlags, "TABLE")}`, async (t) => {
+  test(`no output has a secret, and no page an absolute path: ${line.replace(tableFlags, "TABLE")} [check]`, async (t) => {
     const [{ type, cli }, files] = [createUser(t), createUser(t)];
     const folder = "Jo's files & more/";
     const quote = (name: string) => JSON.stringify(files.path(folder + name));
@@ -330,7 +330,7 @@ test("the unused elements of a list are not stored", (t) => {
   });
 });
 
-test("the page of a failed test command masks a table's secret", async (t) => {
+test("the page of a failed test command masks a table's secret [slow]", async (t) => {
   const { cli, path } = createUser(t, {
     "t.json": withSecret(
       {
@@ -431,7 +431,7 @@ for (const line of [
   `run my-table --table stack.yaml#orders --parameter Suffix=${mark} --rate 1/s --faults each --max-events 500`,
   `sweep my-table --table stack.yaml#orders --parameter Suffix=${mark} --rate 9/s:1s`,
 ]) {
-  test(`an interrupted command stores no secret: ${line}`, async (t) => {
+  test(`an interrupted command stores no secret: ${line} [slow]`, async (t) => {
     const user = createUser(t, tableFiles);
     const output = await interrupt(user, line);
     t.regex(user.read(journal), /"seed":1\b/);
@@ -439,7 +439,7 @@ for (const line of [
   });
 }
 
-test("a study resumes unless its table has changed", async (t) => {
+test("a study resumes unless its table has changed [slow]", async (t) => {
   const user = createUser(t, tableFiles);
   const line = "sweep tf-study.yaml --seeds 1..50";
   const resumed = /resumed +\d+ run/;
@@ -450,7 +450,7 @@ test("a study resumes unless its table has changed", async (t) => {
   t.notRegex(await interrupt(user, line), resumed);
 });
 
-test("a study resumes unless an include has changed its table", async (t) => {
+test("a study resumes unless an include has changed its table [slow]", async (t) => {
   const user = createUser(t, tableFiles);
   const line = "sweep include-study.yaml --seeds 1..50";
   const resumed = /resumed +\d+ run/;
@@ -461,7 +461,7 @@ test("a study resumes unless an include has changed its table", async (t) => {
   t.notRegex(await interrupt(user, line), resumed);
 });
 
-test("a stored run has no unused value of an include, and replays without reading it", async (t) => {
+test("a stored run has no unused value of an include, and replays without reading it [slow]", async (t) => {
   for (const source of ["include-study.yaml", "my-table --table serverless.yml --rate 9/s:1s"]) {
     const { type, write, path } = createUser(t, tableFiles);
     const { code, out, err } = await type(`run ${source} --jobs 1 --out o`);
@@ -474,7 +474,7 @@ test("a stored run has no unused value of an include, and replays without readin
   }
 });
 
-test("the journal of a comparison has no secret", async (t) => {
+test("the journal of a comparison has no secret [slow]", async (t) => {
   const { cli, path, read } = createUser(t, tableFiles);
   // A comparison cannot be interrupted in this process, so its folder is read while it runs.
   let files = "";

@@ -46,7 +46,7 @@ for (const [line, code] of [
   ["compare all-well --systems dynamo --seed 1", 0],
   ["compare all-well --systems dynamo --seeds 2", 0],
 ] as const)
-  test(`--report writes one page without dead links: ${line}`, async (t) => {
+  test(`--report writes one page without dead links: ${line} [slow]`, async (t) => {
     const { type, read, listFiles } = openCli(t);
     const result = await type(`${line} --jobs 1 --report new/x.html`);
     t.is(result.code, code, result.err);
@@ -56,7 +56,7 @@ for (const [line, code] of [
     t.notRegex(read("new/x.html"), /in the same folder|quorate \w+ report\.html/);
   });
 
-test("the page of a fault matrix contains the file of each cell", async (t) => {
+test("the page of a fault matrix contains the file of each cell [slow]", async (t) => {
   const { type, read, locate, listFiles } = openCli(t);
   writeFileSync(locate("gate.yaml"), "systems: [dynamodb-partition]\nworkload: { rate: 2/s }");
   t.is((await type("run gate.yaml --faults each --report x.html")).code, 0);
@@ -68,7 +68,7 @@ test("the page of a fault matrix contains the file of each cell", async (t) => {
   t.is((await type(`${command} --no-report`)).code, 0);
 });
 
-test("an overview without reports still says what was changed", async (t) => {
+test("an overview without reports still says what was changed [slow]", async (t) => {
   const { type, read } = openCli(t);
   await type(
     "run gate.yaml gate.yaml@dynamodb --seed 1 --set leaderLease=3s --jobs 1 --report x.html",
@@ -76,7 +76,7 @@ test("an overview without reports still says what was changed", async (t) => {
   t.regex(read("x.html"), /class="announced">.*?leaderLease/s);
 });
 
-test("an overview's Save button gives the copy of a demonstration", async (t) => {
+test("an overview's Save button gives the copy of a demonstration [slow]", async (t) => {
   const { type, read, locate } = openCli(t);
   writeFileSync(locate("gate.yaml"), `${gate}\nanswer: It held.\ndemonstration: true`);
   await type("run gate.yaml all-well --seed 1 --jobs 1 --report x.html");
@@ -91,7 +91,7 @@ test("the page names itself in its commands, and replays", async (t) => {
   t.is((await type("replay x.html")).code, 0);
 });
 
-test("--report replaces only a page that Quorate wrote, and backs up a changed one [needs linux]", async (t) => {
+test("--report replaces only a page that Quorate wrote, and backs up a changed one [needs linux] [slow]", async (t) => {
   const { type, read, locate } = openCli(t);
   const run = (name: string, seed = 1) => type(`run all-well --seed ${seed} --report ${name}`);
   // These names are also recognized by their content, which an edit does not change.

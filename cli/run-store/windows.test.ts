@@ -45,7 +45,7 @@ function createCli(t: ExecutionContext) {
   };
 }
 
-test.serial("latest follows the runs without a privilege [needs linux]", async (t) => {
+test.serial("latest follows the runs without a privilege [needs linux] [slow]", async (t) => {
   const { run, readSeed } = createCli(t);
   imitateWindows(t);
   for (const seed of [1, 2]) t.is((await run(seed)).err, "");

@@ -108,7 +108,7 @@ test("the fallback of a source that is not read leaves the value missing", (t) =
   t.deepEqual(listMissing(createService("opt:wcu, 5", {}, variable("ssm:/name, 'orders'"))), []);
 });
 
-test("a plan is unknown until a missing value is supplied", async (t) => {
+test("a plan is unknown until a missing value is supplied [slow]", async (t) => {
   const { directory, type } = createTestCli(t);
   writeFileSync(join(directory, "s.yml"), createService("ssm:/wcu, 20"));
   const command = "plan --table s.yml --writes 1 --max-throttled 1% --no-report --length 1min";
@@ -157,7 +157,7 @@ test("a parameter sets the Terraform workspace", (t) => {
   t.throws(() => readUnits(createModule("5"), { workspace: "a" }), { message: /no parameter/ });
 });
 
-test("the hints for a scenario file's table name only what works there", async (t) => {
+test("the hints for a scenario file's table name only what works there [slow]", async (t) => {
   const { directory, type } = createTestCli(t);
   const write = (name: string, text: string) => writeFileSync(join(directory, name), text);
   const run = (table: string, ...flags: string[]) => {

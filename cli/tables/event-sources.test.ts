@@ -76,7 +76,7 @@ resource "aws_lambda_event_source_mapping" "jobs" {
 };
 
 for (const [format, text] of Object.entries(formats))
-  test(`a mapping in ${format} is a consumer with all of its options`, (t) => {
+  test(`a mapping in ${format} is a consumer with all of its options [check]`, (t) => {
     const parsed = parse(text);
     const expected = { name: "index", batch: 7, window: 2e6, parallel: 3, only: "insert" };
     t.deepEqual(parsed.consumers, [
@@ -160,7 +160,7 @@ test("the terminal lists each consumer if one is stuck", async (t) => {
   t.regex(out, /^ +c0 .*\n(.*\n)? +c1 /m);
 });
 
-test("three mappings are throttled, and a fault can still name the reader", async (t) => {
+test("three mappings are throttled, and a fault can still name the reader [slow]", async (t) => {
   const { directory: folder, type } = createTestCli(t);
   const mappings = ["totals", "search", "mail"].map((name) => mapping(name)).join("");
   writeFileSync(join(folder, "table.yaml"), `Resources:${table()}${mappings}`);

@@ -109,7 +109,7 @@ test("a declared maximum that a daily action lowers cannot prevent a No", (t) =>
   t.is(decideWith({ Schedule: "rate(1 day)", StartTime: "2030-01-01T00:00:00Z" }), "Unknown");
 });
 
-test("a target finds its table through spaces in Fn::Sub, and through a name of several lines", (t) => {
+test("a target finds its table through spaces in Fn::Sub, and through a name of several lines [slow]", (t) => {
   const ResourceId = { "Fn::Sub": `table/${variable(" Orders ")}` };
   t.is(decide(createTemplate(scale({ ResourceId }))), "Yes");
   const source = `resource "aws_dynamodb_table" "orders" {
@@ -119,7 +119,7 @@ ${defineScaling("writes", `table/${variable("aws_dynamodb_table.orders.name")}`,
   t.is(decide(source), "Yes");
 });
 
-test("scaling that is not simulated changes only the answers that depend on it", (t) => {
+test("scaling that is not simulated changes only the answers that depend on it [slow]", (t) => {
   const reads = { ScalableDimension: "dynamodb:table:ReadCapacityUnits", ...nightly };
   const step = {
     TargetTrackingScalingPolicyConfiguration: undefined,
@@ -228,7 +228,7 @@ test("a macro matters only if it is about tables or scaling", (t) => {
   t.is(decide(JSON.stringify({ Resources, Transform: "AWS::Serverless-2016-10-31" })), "Yes");
 });
 
-test("an unknown field makes the answer unknown if its name suggests a setting", (t) => {
+test("an unknown field makes the answer unknown if its name suggests a setting [slow]", (t) => {
   for (const [fields, expected] of [
     [{ ProvisionedThroughputs: units(5).ProvisionedThroughput }, "Unknown"],
     [{ GlobalSecondaryIndex: [{ IndexName: "a" }] }, "Unknown"],
@@ -296,7 +296,7 @@ test("the batch size of an event source decides whether its consumer falls behin
 const terraformTable = `resource "aws_dynamodb_table" "orders" {
 name = "orders"\nhash_key = "id"\nread_capacity = 5\nwrite_capacity = 5\n}`;
 
-test("Terraform's scheduled actions and suspended state are evaluated like CloudFormation's", (t) => {
+test("Terraform's scheduled actions and suspended state are evaluated like CloudFormation's [slow]", (t) => {
   const scaled = terraformTable + defineScaling("writes", "table/orders", [5, 200]);
   const act = (table: string, kind: string, limit = "10") => `
 resource "aws_appautoscaling_scheduled_action" "night" {
@@ -410,7 +410,7 @@ function createFolder(t: ExecutionContext) {
   return { write, run: (command: string) => type(...command.split(" ")) };
 }
 
-test("plan and run do not pass with a schedule, suspended scaling or a .env file", async (t) => {
+test("plan and run do not pass with a schedule, suspended scaling or a .env file [slow]", async (t) => {
   const { run } = createFolder(t);
   for (const [file, pattern, expected] of [
     ["scheduled.json", /Unknown\..*range\s+that\s+is\s+scheduled/s, 2],
@@ -427,7 +427,7 @@ test("plan and run do not pass with a schedule, suspended scaling or a .env file
   }
 });
 
-test("a scenario file and advise give a definite answer once the range is known", async (t) => {
+test("a scenario file and advise give a definite answer once the range is known [slow]", async (t) => {
   const { write, run } = createFolder(t);
   for (const [table, rate, expected] of [
     [{ file: "scheduled.json", start: "new" }, "50/s", 2],

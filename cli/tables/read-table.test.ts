@@ -231,7 +231,7 @@ test("the error for a file without a table names the file's type", (t) => {
   }
 });
 
-test("a run stores its table and replays without the table file", async (t) => {
+test("a run stores its table and replays without the table file [slow]", async (t) => {
   const scenarios = new URL("../../scenarios/catalog/", import.meta.url);
   const { type, directory } = createTestCli(t).with({ scenarios });
   writeFileSync(join(directory, "orders.yaml"), template);
@@ -245,7 +245,7 @@ test("a run stores its table and replays without the table file", async (t) => {
   t.regex(err, /orders.yaml contains no table definition/);
 });
 
-test("a failure with a user's table shrinks to a file that includes the table", async (t) => {
+test("a failure with a user's table shrinks to a file that includes the table [slow]", async (t) => {
   const scenarios = new URL("../../scenarios/catalog/", import.meta.url);
   const { type, directory } = createTestCli(t).with({ scenarios });
   writeFileSync(join(directory, "orders.yaml"), template);

@@ -61,7 +61,7 @@ test("--parameter and capacity flags supply what a template leaves open", async 
   t.regex((await run("plan --parameter Stage=live")).err, /requires --table/);
 });
 
-test("a stored run keeps its parameters", async (t) => {
+test("a stored run keeps its parameters [slow]", async (t) => {
   const run = createCli(t, { "t.yaml": staged });
   await run("run my-table --seed 1 --table t.yaml --parameter Stage=test --rate 9/s:2s --out r");
   t.is((await run("replay r")).code, 0);
@@ -76,7 +76,7 @@ test("parameters set the options, parameters and environment of serverless.yml",
   t.throws(() => parseTable(text, { parameters: { region: "x" } }), { message: /no parameter/ });
 });
 
-test("parameters set Terraform variables, and override .tfvars files", (t) => {
+test("parameters set Terraform variables, and override .tfvars files [slow]", (t) => {
   const text = `variable "units" { type = number }
 variable "big" { default = true }
 resource "aws_dynamodb_table" "t" {
@@ -203,7 +203,7 @@ const excessiveFiles: Readonly<Record<string, readonly [create: () => string, me
 };
 
 for (const [name, [create, message]] of Object.entries(excessiveFiles)) {
-  test(`a table file with ${name} is rejected`, async (t) => {
+  test(`a table file with ${name} is rejected [check]`, async (t) => {
     const { code, err } = await createCli(t, { file: create() })("plan --table file");
     t.is(code, 254);
     t.regex(err, message);

@@ -44,12 +44,12 @@ const equalToFive = [
   'length({ for v in [1, 2, 3, 4, 5] : "a" => v... }.a)',
 ];
 
-test("expressions convert types and evaluate keys as Terraform does", (t) => {
+test("expressions convert types and evaluate keys as Terraform does [slow]", (t) => {
   for (const [at, value] of evaluateWithReader(equalToFive).entries())
     t.is(value, 5, equalToFive[at]);
 });
 
-test("an unknown part makes only the results that depend on it unknown", (t) => {
+test("an unknown part makes only the results that depend on it unknown [slow]", (t) => {
   const unknown = [
     'lookup({ (data.a.b) = 5 }, "dev", 500)',
     "merge({ dev = 500 }, { (data.a.b) = 5 }).dev",

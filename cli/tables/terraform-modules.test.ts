@@ -93,7 +93,7 @@ test("the defaults of a module's own file give no Yes if a caller above it repla
   t.is((await plan(file)).code, 0);
 });
 
-test("arguments use the caller's variables, locals and parameters through nested modules", async (t) => {
+test("arguments use the caller's variables, locals and parameters through nested modules [slow]", async (t) => {
   const { plan } = setUp(t, {
     "live/main.tf": `variable "units" { default = 1 }\nlocals { twice = var.units * 2 }
 ${call("shop", "../modules/shop/", "units = local.twice")}`,
@@ -154,7 +154,7 @@ test("a file's own table is used unless the table of a module is selected", (t) 
   t.is(read(main, "orders").capacity.write, 3);
 });
 
-test("auto scaling finds a module's table through its outputs", (t) => {
+test("auto scaling finds a module's table through its outputs [slow]", (t) => {
   // The second name cannot be evaluated, and has the same text in both instances.
   for (const name of ["each.key", "sha1(each.key)"]) {
     const tables = callTable("m", name, 5, 'for_each = toset(["red", "blue"])');
@@ -234,7 +234,7 @@ test("whatever a module does not evaluate is a missing value", (t) => {
   });
 });
 
-test("cycles and oversized module trees are rejected", (t) => {
+test("cycles and oversized module trees are rejected [slow]", (t) => {
   const orders = callTable("m", '"orders"', 5);
   const chain = (length: number, calls: readonly string[]) =>
     Object.fromEntries(
@@ -280,7 +280,7 @@ test("the workspace is a parameter only if some module uses it", (t) => {
   t.throws(() => read(main, undefined, {}, { workspace: "live" }), { message: /no parameter/ });
 });
 
-test("an edit of a module changes a sweep, but not the replay of a stored run", async (t) => {
+test("an edit of a module changes a sweep, but not the replay of a stored run [slow]", async (t) => {
   const { run, write, directory } = setUp(t, {
     "a.yaml": "systems: dynamodb\ntable: main.tf\nworkload: {rate: 9/s, items: 0}\nduration: 1s",
     "main.tf": callTable("m", '"orders"', 50),

@@ -33,7 +33,7 @@ function setUp(t: ExecutionContext, files: Record<string, string>) {
 
 const workload = "--table shop/main.tf --rate 50/s --writes 1";
 
-test("a plan uses declared types and computed keys", async (t) => {
+test("a plan uses declared types and computed keys [slow]", async (t) => {
   const plan = (capacity: string) =>
     setUp(t, { "shop/main.tf": defineTable(capacity) })(`plan ${workload} --no-report`);
   for (const capacity of ["try(var.obj.wcu, 5)", 'lookup(local.wcu, "dev", 500)'])
@@ -48,7 +48,7 @@ test("a plan uses declared types and computed keys", async (t) => {
   }
 });
 
-test("plan, run and advise name an unread .tfvars file, and keep their exit code", async (t) => {
+test("plan, run and advise name an unread .tfvars file, and keep their exit code [slow]", async (t) => {
   const run = setUp(t, {
     "shop/main.tf": defineTable("var.write_units"),
     "shop/environments/live.tfvars": "write_units = 10",

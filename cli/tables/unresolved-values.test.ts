@@ -265,7 +265,7 @@ dynamic "global_secondary_index" {\nfor_each = [1]\ncontent {\n${index("old")}\n
   );
 });
 
-test("a run's answer and expectations are unknown until the value is supplied", async (t) => {
+test("a run's answer and expectations are unknown until the value is supplied [slow]", async (t) => {
   const { directory, type } = createTestCli(t).with({ scenarios });
   const run = (command: string) => type(...`run ${command} --seed 1`.split(" "));
   writeFileSync(join(directory, "s.yml"), createService(units(unread)));

@@ -101,7 +101,7 @@ test("the line follows the thread that has been busy longest, even if it reports
   t.is(text.format(10_000, 79), "0:10 0 of 2 runs, settling");
 });
 
-test("the built program draws the line while its main thread is busy", (t) => {
+test("the built program draws the line while its main thread is busy [slow]", (t) => {
   const program = `
     import { openSync, readFileSync } from "node:fs";
     import { withProgress } from "${new URL("../../dist/cli/terminal/progress.js", import.meta.url)}";

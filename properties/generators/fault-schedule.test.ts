@@ -54,7 +54,7 @@ test("every schedule is valid, sorted, heals in time and targets existing machin
   );
 });
 
-test("faults have durations within their kind's range, with a gap between two of the same kind", (t) => {
+test("faults have durations within their kind's range, with a gap between two of the same kind [slow]", (t) => {
   fc.assert(
     fc.property(draws, ({ seed, intensity }) => {
       const schedule = drawn(seed, { intensity });
@@ -74,7 +74,7 @@ test("faults have durations within their kind's range, with a gap between two of
   );
 });
 
-test("no schedule puts the last copy at risk", (t) => {
+test("no schedule puts the last copy at risk [slow]", (t) => {
   fc.assert(
     fc.property(draws, ({ seed, intensity }) => {
       t.is(findLastCopyRisk(drawn(seed, { intensity })), undefined);
@@ -100,7 +100,7 @@ test("schedules wipe disks and disrupt other machines at other times, but never 
   );
 });
 
-test("dense schedules still include wipes, although a wipe excludes nearby faults", (t) => {
+test("dense schedules still include wipes, although a wipe excludes nearby faults [slow]", (t) => {
   const share = shareOf(many(200, { intensity: 10 }), "wipe");
   // Half of the 200 schedules enable wipes, with a standard deviation of 7.
   t.true(share > 0.35, `wipes in ${share}`);
@@ -111,7 +111,7 @@ test("a destructive schedule may put the last copy at risk", (t) => {
   t.true(risky.length > 20, `${risky.length} of 200`);
 });
 
-test("no two clocks diverge by more than 50 ms within a lease", (t) => {
+test("no two clocks diverge by more than 50 ms within a lease [slow]", (t) => {
   fc.assert(
     fc.property(draws, fc.boolean(), ({ seed, intensity }, onlyClocks) => {
       const options = onlyClocks ? { intensity, kinds: clockKinds } : { intensity };
@@ -150,7 +150,7 @@ test("each fault kind is absent from many schedules and present in many others",
   }
 });
 
-test("fault kinds are omitted at random, even from dense schedules", (t) => {
+test("fault kinds are omitted at random, even from dense schedules [slow]", (t) => {
   const schedules = many(200, { intensity: 10, destructive: true });
   for (const kind of randomFaultKinds) {
     const share = shareOf(schedules, kind);

@@ -22,7 +22,7 @@ function mutateRepeatedly(seed: number, count: number): readonly FaultSpec[][] {
   return line;
 }
 
-test("a schedule satisfies the generator's rules after any number of mutations", (t) => {
+test("a schedule satisfies the generator's rules after any number of mutations [slow]", (t) => {
   const known = { machines: world.machines.map(({ name }) => name), zones: world.zones };
   for (let seed = 1; seed <= 30; seed += 1) {
     for (const schedule of mutateRepeatedly(seed, 12)) {

@@ -43,7 +43,7 @@ test("peak capacity is billed from the first second to the last, including idle 
   );
 });
 
-test("a bill can be computed for a year of seconds with requests", (t) => {
+test("a bill can be computed for a year of seconds with requests [slow]", (t) => {
   const operations = Array.from({ length: 200_000 }, (_, place) => asked(place * 158, "put", 1));
   t.true(provisionedBill({ operations }).provisionedCost!.value > 0);
 });

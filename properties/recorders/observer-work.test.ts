@@ -47,7 +47,7 @@ function countStateReads(tableBytes: number): number {
   }
 }
 
-test("observers do no more work per event on a table with 100 times the partitions", (t) => {
+test("observers do no more work per event on a table with 100 times the partitions [slow]", (t) => {
   const [small, large] = [countStateReads(50e9), countStateReads(5e12)];
   t.log({ small, large });
   t.true(small > 1);

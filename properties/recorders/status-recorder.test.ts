@@ -22,7 +22,7 @@ const measureLeaderOverlap = (statuses: readonly StatusInterval[]): number => {
   }, 0);
 };
 
-test("a partitioned leader is no longer shown as leader after its lease expires", (t) => {
+test("a partitioned leader is no longer shown as leader after its lease expires [slow]", (t) => {
   const { postures: statuses, result } = record({});
   t.is(measureLeaderOverlap(statuses), 0);
   t.is(result.measures.servingOverlap?.value, 0);
@@ -31,7 +31,7 @@ test("a partitioned leader is no longer shown as leader after its lease expires"
   t.true(statuses.some(({ as, from }) => as === "leader" && from >= over!.from));
 });
 
-test("a leader that serves reads without a lease is shown with its expired lease", (t) => {
+test("a leader that serves reads without a lease is shown with its expired lease [slow]", (t) => {
   const { postures: statuses, result } = record({ bug: "read-without-lease" });
   const over = statuses.find(({ as }) => as === "lease over")!;
   const successor = statuses.find(({ as, role }) => as === "leader" && role !== over.role)!;
@@ -40,7 +40,7 @@ test("a leader that serves reads without a lease is shown with its expired lease
   t.true(Math.abs(result.measures.servingOverlap!.value - overlap) < 1_000);
 });
 
-test("a table with 24 replicas keeps the statuses of the groups that a crash affects", async (t) => {
+test("a table with 24 replicas keeps the statuses of the groups that a crash affects [slow]", async (t) => {
   const scenario = await parseScenario(`systems: [dynamodb]
 table: { indexes: [{ name: by-state, partitionKey: state }] }
 workload: { rate: 30/s, writes: 100% }

@@ -49,7 +49,7 @@ test("a failover animation runs from the last write before it to the first write
   );
 });
 
-test("a fault that starts after the leader's crash is not shown as the cause", (t) => {
+test("a fault that starts after the leader's crash is not shown as the cause [slow]", (t) => {
   const bystander = pause({ machine: "router-b", from: ms(5_200), until: ms(5_300) });
   const { title, steps } = filmOf({ ...leaderCrash, faults: [...leaderCrash.faults, bystander] });
   t.is(title, "How a follower took over after the leader crashed");
@@ -67,7 +67,7 @@ test("each message of a write is caused by an earlier message", (t) => {
   }
 });
 
-test("the copies of the item match the writes that are shown", (t) => {
+test("the copies of the item match the writes that are shown [slow]", (t) => {
   const topology = { ...leaderCrash.topology, timerPhases: "fixed" } as const;
   const film = filmOf({ ...leaderCrash, topology });
   const [before, again] = [film.steps[0]!, film.steps.at(-1)!].map(
@@ -82,7 +82,7 @@ test("the copies of the item match the writes that are shown", (t) => {
   t.is(last("storage-a", film.steps.at(-1)!.until), before, "it is down");
 });
 
-test("a zone outage produces a deterministic animation", (t) => {
+test("a zone outage produces a deterministic animation [slow]", (t) => {
   const film = filmOf(leaderZoneOutage);
   t.regex(film.steps[1]!.text, /^Zone a has an outage/);
   t.deepEqual(filmOf(leaderZoneOutage), film);
@@ -108,7 +108,7 @@ test("steps are sequential, and the animation preserves the order of events in t
 
 // Users share reports, so that of a one-minute run must stay under 1 MB. This one needs 745 KB
 // without its first animation, which leaves 255 KB. The next test's limit must stay below that.
-test("a one-minute report with six failovers and its animations is under one megabyte", async (t) => {
+test("a one-minute report with six failovers and its animations is under one megabyte [slow]", async (t) => {
   const faults = [3, 13, 23, 33, 43, 53].map((at) => `{ at: ${at}s, crash: leader, for: 4s }`);
   const scenario = await parseScenario(
     `{ systems: [dynamodb], workload: { rate: 100/s }, duration: 60s, faults: [${faults}] }`,
@@ -146,7 +146,7 @@ test("user text is escaped in an animation", (t) => {
   t.is(markup.match(/<\/style>/g)?.length, 1);
 });
 
-test("a write is followed through every role on its way to the index", (t) => {
+test("a write is followed through every role on its way to the index [slow]", (t) => {
   const film = filmOf(indexLag);
   t.deepEqual(
     film.steps.map(({ name }) => name),
@@ -175,7 +175,7 @@ test("a standalone animation is an SVG file that names every step and has no scr
   for (const { name } of crash.steps) t.true(svg.includes(`${name}</text>`), name);
 });
 
-test("a lost write is followed to the new primary, which lacks it", (t) => {
+test("a lost write is followed to the new primary, which lacks it [slow]", (t) => {
   const film = filmOf({ ...rollback, cases: rollback.cases.slice(0, 1) });
   t.is(film.title, "How an acknowledged write was lost");
   const names = film.steps.map(({ name }) => name);

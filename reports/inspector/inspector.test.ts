@@ -47,7 +47,7 @@ function inspect({ cases: [recording] }: RunRecording, caseCount = 1) {
 }
 
 for (const system of ["dynamodb", "dynamo", "cassandra", "mongodb", "postgres"]) {
-  test(`${system}: every request has a path whose times match the history and the trace`, async (t) => {
+  test(`${system}: every request has a path whose times match the history and the trace [check]`, async (t) => {
     const { scenario, run } = await record(system, isolate("a"));
     const { requests, operations, result, select } = inspect(run);
     const events = new Set<string>();
@@ -127,7 +127,7 @@ test("a rolled-back write names the primary that acknowledged it", async (t) => 
   );
 });
 
-test("a failed request states its quorum, and a dropped message has no duration", async (t) => {
+test("a failed request states its quorum, and a dropped message has no duration [slow]", async (t) => {
   const { run } = await record(
     '"cassandra:ALL", dynamodb',
     "faults: [{ at: 1s, crash: follower, for: 3s }]\nduration: 4s",
@@ -142,7 +142,7 @@ test("a failed request states its quorum, and a dropped message has no duration"
   t.true(result.facts!.incidents!.some(({ reads = 0, count }) => reads > 0 && reads < count));
 });
 
-test("a path excludes a replicator's request that has the same ID", async (t) => {
+test("a path excludes a replicator's request that has the same ID [slow]", async (t) => {
   const { run } = await record(
     "dynamodb",
     `table: { regions: [us-west-2, ap-south-1] }\n${isolate("ap-south-1")}`,
@@ -161,7 +161,7 @@ test("a path excludes a replicator's request that has the same ID", async (t) =>
   }
 });
 
-test("the explanations agree with the history and the trace", async (t) => {
+test("the explanations agree with the history and the trace [slow]", async (t) => {
   const checked = new Set<string>();
   for (const system of ["cassandra:ONE", "cassandra:ALL", "dynamo:R1W1", "mongodb"]) {
     const { scenario, run } = await record(`"${system}", postgres`, isolate("a"));
@@ -207,7 +207,7 @@ test("the explanations agree with the history and the trace", async (t) => {
   t.is(checked.size, 6, [...checked].join("\n"));
 });
 
-test("side-by-side cases share their scales", async (t) => {
+test("side-by-side cases share their scales [slow]", async (t) => {
   const { cases, result } = (
     await record("dynamo, mongodb", "duration: 5s\nfaults: [{ at: 1s, isolate: a, for: 1s }]")
   ).run;
@@ -218,7 +218,7 @@ test("side-by-side cases share their scales", async (t) => {
   t.deepEqual(left, right);
 });
 
-test("a throttled request names its limit, even on a page that has only examples", (t) => {
+test("a throttled request names its limit, even on a page that has only examples [slow]", (t) => {
   const { answer: _, lead: __, cases, ...rest } = backPressure;
   const run = runScenario({ ...rest, cases: cases.slice(0, 1) }, options).recording;
   const { requests, explain, result, operations } = inspect(run, 400);

@@ -16,7 +16,7 @@ async function inspect(file: string, overrides = {}) {
   return { ...data, explain };
 }
 
-test("a crash drops a message, and a slow link does not", async (t) => {
+test("a crash drops a message, and a slow link does not [slow]", async (t) => {
   const { explain } = await inspect(`systems: [dynamodb]
 workload: { rate: 30/s, keys: 10 }
 faults:
@@ -27,7 +27,7 @@ duration: 10s`);
   t.notRegex(explain(164), /because messages between/);
 });
 
-test("packet loss holds up a message, and a short delay does not explain its timeout", async (t) => {
+test("packet loss holds up a message, and a short delay does not explain its timeout [slow]", async (t) => {
   for (const delay of ["1ms", "25ms"]) {
     const { explain, details, table } = await inspect(`systems: [cassandra:ALL]
 workload: { rate: 20/s, keys: 10 }
@@ -43,7 +43,7 @@ duration: 12s`);
   }
 });
 
-test("the example of a lag explains the delayed index update", async (t) => {
+test("the example of a lag explains the delayed index update [slow]", async (t) => {
   const { explain } = await inspect(`systems: [dynamodb]
 table:
   indexes: [{ name: by-state, partitionKey: state }]
@@ -59,7 +59,7 @@ duration: 12s`);
   t.notRegex(explain(99), /because metadata-c/);
 });
 
-test("a long wait names the awaited message", async (t) => {
+test("a long wait names the awaited message [slow]", async (t) => {
   const { explain } = await inspect(`systems: [mongodb:w:1+local]
 workload: { rate: 15/s, keys: 30 }
 faults:
@@ -86,7 +86,7 @@ for (const [kind, faults] of Object.entries({
   triggered: "",
   random: "randomFaults: { intensity: 3 }",
 })) {
-  test(`each dropped datagram names the ${kind} fault that was active`, async (t) => {
+  test(`each dropped datagram names the ${kind} fault that was active [check]`, async (t) => {
     const randomFaults = { intensity: 3, messageFaults: "isolations" };
     const data = await inspect(
       `systems: [dynamodb]

@@ -65,7 +65,7 @@ duration: 18s`);
   t.deepEqual(errors, []);
 });
 
-test("overwritten updates open with the loss, in and outside the fault, and the lag", async (t) => {
+test("overwritten updates open with the loss, in and outside the fault, and the lag [slow]", async (t) => {
   const { result, cases } = await run(`systems: [dynamodb]
 table: { regions: [us-east-1, eu-west-1] }
 workload: { rate: 20/s, requests: add-one, keys: 2 }
@@ -89,7 +89,7 @@ duration: 9s`);
   t.regex(excerpt.markup, /Replication to eu-west-1/);
 });
 
-test("the timeline of a table with a GSI shows the group that failed over", async (t) => {
+test("the timeline of a table with a GSI shows the group that failed over [slow]", async (t) => {
   const { cases } = await run(`systems: [dynamodb]
 table: { indexes: [{ name: by-state, partitionKey: state }] }
 workload: { rate: 30/s, writes: 100% }
@@ -110,7 +110,7 @@ workload: { rate: 100/s, writes: 50%, reads: strong, keys: 10 }
 faults: [{ at: 1s, isolate: leader-zone, for: 3s }]
 duration: 6s`;
 
-test("the closed page has one headline, and no summary of a single case", async (t) => {
+test("the closed page has one headline, and no summary of a single case [slow]", async (t) => {
   const closed = renderReport(await run(partition)).replaceAll(
     /<(noscript|script|style)\b.*?<\/\1>/gs,
     "",
@@ -120,7 +120,7 @@ test("the closed page has one headline, and no summary of a single case", async 
   t.regex(closed, /Majority side.*?no writes for 2\.00\ss.*?Minority side.*?no writes for [23]/s);
 });
 
-test("the suggested trace follows the stale read of a violation", async (t) => {
+test("the suggested trace follows the stale read of a violation [slow]", async (t) => {
   const recording = await run(partition, { bug: "read-without-lease" });
   const request = Number(/ trace [^<]+ --request r(\d+)</.exec(renderReport(recording))?.[1]);
   t.true(recording.cases[0]!.impact!.staleReads.includes(request), `r${request}`);

@@ -12,7 +12,7 @@ workload: { rate: 10/s, writes: 50%, reads: strong, keys: 10 }
 faults: [{ at: 2s, crash: leader, for: 6s }]
 duration: 10s`;
 
-test("the lead picture draws every system of a file", async (t) => {
+test("the lead picture draws every system of a file [slow]", async (t) => {
   const options = { seed: 1, changes: {}, mode: "fast", record: true } as const;
   const { result, cases } = runScenario(await parseScenario(file), options).recording;
   const views = cases.map((each, index) => createCaseView(each, index + 1, 3));

@@ -67,7 +67,7 @@ for (const [name, picture, index = 0] of [
   ["hot-partition", "throttling", 1],
   ["index-lag", "lag"],
 ] as const) {
-  test(`without its lead, ${name} opens with the picture "${picture}"`, async (t) => {
+  test(`without its lead, ${name} opens with the picture "${picture}" [slow]`, async (t) => {
     const module: { default: Scenario } = await import(scenarioFiles.get(name)!.href);
     const { lead: _, cases, ...rest } = module.default;
     const options = { seed: 1, changes: {}, mode: "fast", record: true } as const;
@@ -76,7 +76,7 @@ for (const [name, picture, index = 0] of [
   });
 }
 
-test("a report has one open timeline, with node lanes and no served write in an outage", async (t) => {
+test("a report has one open timeline, with node lanes and no served write in an outage [slow]", async (t) => {
   const recording = await run(
     `systems: [dynamodb]
 workload: { rate: 20/s }

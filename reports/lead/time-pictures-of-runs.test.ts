@@ -60,7 +60,7 @@ const countStale = (text: string): number =>
     0,
   );
 
-test("rolled-back writes are marked inside the network partition", (t) => {
+test("rolled-back writes are marked inside the network partition [slow]", (t) => {
   for (const [scenario, name] of [
     [githubOutage, "acknowledgedThrownAway"],
     [writeConcerns, "acknowledgedRolledBack"],
@@ -74,7 +74,7 @@ test("rolled-back writes are marked inside the network partition", (t) => {
   }
 });
 
-test("the partition picture agrees with the served and stale shares", (t) => {
+test("the partition picture agrees with the served and stale shares [slow]", (t) => {
   for (const index of [0, 1]) {
     const { text, markup, metric, impact } = draw(cassandraPartition, "partition", index);
     const served = `${shareText(metric("minorityWritesServed"))} served while partitioned`;
@@ -85,7 +85,7 @@ test("the partition picture agrees with the served and stale shares", (t) => {
   }
 });
 
-test("stale strong reads and the outage agree with the checks and metrics", (t) => {
+test("stale strong reads and the outage agree with the checks and metrics [slow]", (t) => {
   t.deepEqual(draw(strongReads, "availability").impact.staleReads, []);
   const { markup, metric, impact } = draw(strongReads, "availability", 1);
   const { properties } = recordings.get(strongReads)!.cases[1]!.result;
@@ -94,7 +94,7 @@ test("stale strong reads and the outage agree with the checks and metrics", (t) 
   t.true(markup.includes(`no writes for ${lengthText(metric("longestOutage") * 1_000)}`));
 });
 
-test("the lag picture agrees with the lag metrics", (t) => {
+test("the lag picture agrees with the lag metrics [slow]", (t) => {
   for (const [scenario, names] of [
     [indexLag, ["indexLag", "replicaLag"]],
     [globalTable, ["eu.replicationLag", "us.replicationLag"]],

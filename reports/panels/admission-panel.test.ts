@@ -40,7 +40,7 @@ test("a workload in phases is one row, with lines at phase starts and partition 
   t.is(rows.length, 1);
 });
 
-test("each tenant's areas add up to its attempts, on a shared scale", (t) => {
+test("each tenant's areas add up to its attempts, on a shared scale [slow]", (t) => {
   t.true(renderReport(withTenants).includes('id="case-1-admission"'));
   const recording = withTenants.cases[0]!;
   const rows = buildAdmissionChart(createCaseView(recording, 1)).rows as SeriesRow[];

@@ -32,7 +32,7 @@ expect: { maxOutage: 1s }`);
   t.regex(renderReplay(sampleDrift("holds").result).markup, /quorate shrink/);
 });
 
-test("the incident names the fault that made requests fail", (t) => {
+test("the incident names the fault that made requests fail [slow]", (t) => {
   const options = { seed: 1, changes: {}, mode: "fast", record: true } as const;
   const report = renderReport(runScenario(leaderCrash, options).recording);
   t.regex(report, /aria-current="true".*?<\/a> <span class="soft">during the crash;/);

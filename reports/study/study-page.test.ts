@@ -49,7 +49,7 @@ test("the table marks lower bounds, and does not show a missing metric as 0", (t
   t.is(third, "3 – –");
 });
 
-test("a page of 10,000 runs stays under 2 MB, and keeps the extremes", (t) => {
+test("a page of 10,000 runs stays under 2 MB, and keeps the extremes [slow]", (t) => {
   const manySeeds = createStudy({}, 10_000, 30);
   const lease = Array.from({ length: 500 }, (_, index) => String(index + 1));
   for (const study of [manySeeds, createStudy({ lease }, 20, 30)]) {

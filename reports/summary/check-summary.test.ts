@@ -96,7 +96,7 @@ test("a reason has its time and its first four requests", (t) => {
   );
 });
 
-test("a long recovery is not reported as a long history", async (t) => {
+test("a long recovery is not reported as a long history [slow]", async (t) => {
   const scenario = await parseScenario(`systems: [dynamo]
 workload: { rate: 300/s, writes: 100%, keys: 5000 }
 settings: { antiEntropyInterval: 60min }

@@ -67,7 +67,7 @@ test("a failure links to the variant in which it occurred", (t) => {
   t.true(page.includes('href="#scenario=number-2&amp;seed=3"'));
 });
 
-test("a page with very many seeds stays small by grouping several seeds per square", (t) => {
+test("a page with very many seeds stays small by grouping several seeds per square [slow]", (t) => {
   const alternating = "hb".repeat(100_000);
   for (const scenarios of [[alternating], Array(120).fill("hbhu".repeat(500))]) {
     const page = renderSweepPage(sweepOf(...scenarios));

@@ -11,7 +11,7 @@ test("markup in a value is rendered as text", (t) => {
   t.is(page.match(/"/g)?.length, 2);
 });
 
-test("an escaped value contains no character that could end a tag, an attribute or an entity", (t) => {
+test("an escaped value contains no character that could end a tag, an attribute or an entity [slow]", (t) => {
   fc.assert(
     fc.property(fc.string({ unit: "binary" }), (text) => {
       const escaped = escapeMarkup(text).replace(/&(amp|lt|gt|quot|#39);/g, "");

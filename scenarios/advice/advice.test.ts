@@ -28,7 +28,7 @@ const gsi = (name: string, about: Partial<DescribedIndex>): DescribedIndex => ({
   ...about,
 });
 
-test("advice covers a day, so burst capacity does not hide a shortage", (t) => {
+test("advice covers a day, so burst capacity does not hide a shortage [slow]", (t) => {
   const advice = adviseOnCapacity({ load: { wcu: "100", rate: "120/s", writes: "1" } });
   const { asItIs, cures, length } = advice;
   t.is(length, 86_400_000_000);
@@ -39,7 +39,7 @@ test("advice covers a day, so burst capacity does not hide a shortage", (t) => {
   t.true(cures.every(({ served }) => served > asItIs.served));
 });
 
-test("reads and writes are sized separately", (t) => {
+test("reads and writes are sized separately [slow]", (t) => {
   const advice = adviseOnCapacity({ load: { wcu: "5", rcu: "1000", writes: "0.2", keys: "100" } });
   // 40 writes and 160 eventually consistent reads per second.
   const usual = named(advice, "fixed capacity with the peak at 70");
@@ -48,7 +48,7 @@ test("reads and writes are sized separately", (t) => {
   t.true(Number(wcu) >= 40 && Number(wcu) <= 42 && Number(rcu) >= 80 && Number(rcu) <= 83);
 });
 
-test("a table's maximum throughput is removed or raised", (t) => {
+test("a table's maximum throughput is removed or raised [slow]", (t) => {
   const advice = adviseOnCapacity({
     table: { capacity: { mode: "on-demand", maxWrite: 10 } },
     load: { rate: "30/s", writes: "1", length: "1h" },
@@ -65,7 +65,7 @@ test("a looser target allows less capacity", (t) => {
   t.true(Number(best.flags.wcu) >= 80 && Number(best.flags.wcu) <= 83);
 });
 
-test("each GSI gets its own capacity, and an index without queries keeps its RCU", (t) => {
+test("each GSI gets its own capacity, and an index without queries keeps its RCU [slow]", (t) => {
   const capacity = provisioned(5, 70);
   const table: Partial<DescribedTable> = {
     capacity,
@@ -79,7 +79,7 @@ test("each GSI gets its own capacity, and an index without queries keeps its RCU
   t.regex(warnings.join(), /No index queries were given for full, keys \(--index\)/);
 });
 
-test("auto scaling is tuned for a daily cycle, and every result can be reproduced", (t) => {
+test("auto scaling is tuned for a daily cycle, and every result can be reproduced [slow]", (t) => {
   const load = { rate: "50/s:8h,50..1000/s:4h,1000..50/s:4h,50/s:8h", writes: "1" };
   let plans = 0;
   const advice = adviseOnCapacity({ load, onTrial: () => (plans += 1) });
@@ -101,7 +101,7 @@ test("sudden traffic on a new on-demand table needs warm throughput", (t) => {
   t.like(named(advice, "warm"), { flags: { warmWcu: "25000" }, meetsTarget: true });
 });
 
-test("warm throughput, not extra capacity, gives a GSI with few keys its partitions", (t) => {
+test("warm throughput, not extra capacity, gives a GSI with few keys its partitions [slow]", (t) => {
   const capacity = provisioned(5, 5);
   const table = { capacity, indexes: [gsi("status", { capacity, sortKey: "updated_at" })] };
   const attributes = "status=zipf:0.1:24";
@@ -115,7 +115,7 @@ test("warm throughput, not extra capacity, gives a GSI with few keys its partiti
   t.true(plans <= 60, `${plans}`);
 });
 
-test("auto scaling gets the warm throughput that a spike needs", (t) => {
+test("auto scaling gets the warm throughput that a spike needs [slow]", (t) => {
   const rate = "2000/s:6h,20000/s:20min,2000/s:1060min";
   const load = { wcu: "1000..40000", rcu: "100", rate, writes: "1", keys: "1e8" };
   let plans = 0;
@@ -128,7 +128,7 @@ test("auto scaling gets the warm throughput that a spike needs", (t) => {
   t.true(plans <= 60, `${plans}`);
 });
 
-test("a note names each kind of configuration that was not found", (t) => {
+test("a note names each kind of configuration that was not found [slow]", (t) => {
   // The search cannot shard a GSI key whose values are not uniform.
   const table = { indexes: [gsi("state", { capacity: { mode: "on-demand" } })] };
   const rate = "100/s:30min,3000/s:30min";
@@ -139,7 +139,7 @@ test("a note names each kind of configuration that was not found", (t) => {
   t.notRegex(adviseOnCapacity({ load: { length: "1h" } }).notes.join(), /found no/);
 });
 
-test("only sharding fixes a hot key, and it is labeled as a change to the application", (t) => {
+test("only sharding fixes a hot key, and it is labeled as a change to the application [slow]", (t) => {
   const { cures } = adviseOnCapacity({
     load: { rate: "2500/s", writes: "1", keys: "hot:0.9:1000", length: "1h" },
   });
@@ -150,7 +150,7 @@ test("only sharding fixes a hot key, and it is labeled as a change to the applic
   );
 });
 
-test("a hot GSI key is sharded", (t) => {
+test("a hot GSI key is sharded [slow]", (t) => {
   const table = { indexes: [gsi("state", { capacity: { mode: "on-demand" } })] };
   const load = { rate: "1500/s", writes: "1", keys: "1M", attributes: "state=1", length: "1h" };
   const [best] = adviseOnCapacity({ table, load }).cures;
@@ -164,7 +164,7 @@ test("eventually consistent reads are a change to the application, and are never
   t.is(cures[0]!.changesApplication, undefined);
 });
 
-test("Standard-IA is recommended only if storage dominates the bill", (t) => {
+test("Standard-IA is recommended only if storage dominates the bill [slow]", (t) => {
   const load = { rate: "10/s", length: "1h" };
   t.is(
     adviseOnCapacity({ load: { ...load, stored: "2000GB" } }).cures[0]!.flags.tableClass,
@@ -183,7 +183,7 @@ test("a workload above the table quota gets advice that names the quota", (t) =>
   t.is(named(below, "fixed capacity at the table quota").flags.wcu, "40000");
 });
 
-test("a shortage of the table does not hide one of a GSI from the search", (t) => {
+test("a shortage of the table does not hide one of a GSI from the search [slow]", (t) => {
   const capacity = { mode: "on-demand" } as const;
   const table = { indexes: [gsi("a", { capacity }), gsi("b", { capacity })] };
   const load = { rate: "100..5000/s:3h,5000..100/s:3h", requests: "put=3,query=7", index: "a" };
@@ -209,7 +209,7 @@ test("a quick search plans a few alternatives, with the cheapest first", (t) => 
   });
 });
 
-test("each outcome has the latency of its worst moment", (t) => {
+test("each outcome has the latency of its worst moment [slow]", (t) => {
   const { asItIs, cures } = adviseWithLatency({
     load: { wcu: "2", rate: "8/s", writes: "1", keys: "10" },
   });
@@ -217,7 +217,7 @@ test("each outcome has the latency of its worst moment", (t) => {
   t.true(cures.find(({ flags }) => "onDemand" in flags)!.waited! < 20);
 });
 
-test("the worst moment runs with the placement of the plan", (t) => {
+test("the worst moment runs with the placement of the plan [slow]", (t) => {
   const load = { rate: "8/s", writes: "1", keys: "10", length: "5s" };
   const getLatency = (options: object) => adviseWithLatency({ load, ...options }).asItIs.waited;
   const fixed = getLatency({ placement: "fixed" });
@@ -226,7 +226,7 @@ test("the worst moment runs with the placement of the plan", (t) => {
   t.throws(() => getLatency({ settings: { "topology.placement": "fixd" } }), { message: /fixed/ });
 });
 
-test("static admission, which a plan does not model, is simulated", (t) => {
+test("static admission, which a plan does not model, is simulated [slow]", (t) => {
   const load = { wcu: "40", rate: "30/s", writes: "1", keys: "1", stored: "40GB" };
   t.is(adviseOnCapacity({ load }).asItIs.throttledShare, 0);
   t.true(adviseOnCapacity({ load, changes: { admission: "static" } }).asItIs.throttledShare > 0.3);

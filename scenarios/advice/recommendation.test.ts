@@ -11,12 +11,12 @@ const advise = (options: AdviceOptions) => adviseOnCapacity({ skipsLatency: true
 const firstSeed = Number(process.env.PROPERTY_SEED ?? 1);
 
 for (const seed of [firstSeed, firstSeed + 1]) {
-  test(`the first recommendation for drawn case ${seed} is safe to deploy`, async (t) => {
+  test(`the first recommendation for drawn case ${seed} is safe to deploy [slow]`, async (t) => {
     t.deepEqual((await checkDrawnAdvice(seed)).defects, []);
   });
 }
 
-test("the first recommendation for 30 drawn cases is safe to deploy", async (t) => {
+test("the first recommendation for 30 drawn cases is safe to deploy [slow]", async (t) => {
   t.timeout(600_000);
   const cases = [];
   for (let seed = firstSeed + 2; cases.length < 30; seed += 1)
@@ -29,7 +29,7 @@ test("the first recommendation for 30 drawn cases is safe to deploy", async (t) 
   t.true(cases.filter(({ what }) => what.includes("auto scaling")).length >= 10);
 });
 
-test("a steady load runs at 70% utilization, and the cheapest fit follows with its risk", (t) => {
+test("a steady load runs at 70% utilization, and the cheapest fit follows with its risk [slow]", (t) => {
   const [best, cheapest] = advise({ load: { wcu: "100", rate: "120/s", writes: "1" } }).cures;
   t.like(best, { role: "recommended", flags: { wcu: "172..400:70%" }, withMoreTraffic: 0 });
   t.like(cheapest, { role: "cheapest", flags: { wcu: "120" }, meetsTarget: true });
@@ -37,7 +37,7 @@ test("a steady load runs at 70% utilization, and the cheapest fit follows with i
   t.is(best!.withMovedPeak, undefined);
 });
 
-test("the maximum of auto scaling is well above the peak of a daily cycle", (t) => {
+test("the maximum of auto scaling is well above the peak of a daily cycle [slow]", (t) => {
   const load = { rate: "100..2000/s:12h,2000..100/s:12h", writes: "1", keys: "1M" };
   const {
     cures: [best],
@@ -49,7 +49,7 @@ test("the maximum of auto scaling is well above the peak of a daily cycle", (t) 
   t.is(planCapacity({ load: { ...best!.load, rate } }).throttledShare, 0);
 });
 
-test("a peak at the start of the sample is also served at any other time", (t) => {
+test("a peak at the start of the sample is also served at any other time [slow]", (t) => {
   const load = { rate: "2000/s:4h,400/s:20h", writes: "1", keys: "1M" };
   const [best, cheapest] = advise({ load }).cures;
   const plan = (fix: typeof best, start: number) => {
@@ -62,7 +62,7 @@ test("a peak at the start of the sample is also served at any other time", (t) =
   t.true(Math.abs(plan(cheapest, 36_000) - cheapest!.withMovedPeak!) < 0.001);
 });
 
-test("a global table never gets fixed write capacity", (t) => {
+test("a global table never gets fixed write capacity [slow]", (t) => {
   const regions = ["us-east-1", "us-east-2", "us-west-2"];
   for (const writes of ["0.5", "0"]) {
     const load = { rate: "100/s", writes, wcu: "72", rcu: "72", length: "2h" };
@@ -73,7 +73,7 @@ test("a global table never gets fixed write capacity", (t) => {
   }
 });
 
-test("a KEYS_ONLY GSI is sized for the inserts into its table", (t) => {
+test("a KEYS_ONLY GSI is sized for the inserts into its table [slow]", (t) => {
   const capacity = { mode: "provisioned", read: 5, write: 5 } as const;
   const table: Partial<DescribedTable> = {
     capacity,
@@ -86,7 +86,7 @@ test("a KEYS_ONLY GSI is sized for the inserts into its table", (t) => {
   t.regex(warnings.join(), /No index queries were given for a/);
 });
 
-test("a GSI that overwrites leave unchanged can still scale for inserts", (t) => {
+test("a GSI that overwrites leave unchanged can still scale for inserts [slow]", (t) => {
   const capacity = { mode: "provisioned", read: 5, write: 5 } as const;
   const table: Partial<DescribedTable> = {
     capacity,
@@ -102,13 +102,13 @@ test("the reads of one item get a cache or copies, and not shards", (t) => {
   t.false(cures.some(({ what }) => what.includes("shard")));
 });
 
-test("on-demand mode is recommended if it costs little more", (t) => {
+test("on-demand mode is recommended if it costs little more [slow]", (t) => {
   const [best, cheapest] = advise({ load: { wcu: "1", rate: "5/s", writes: "1" } }).cures;
   t.is(best!.what, "on-demand mode");
   t.true(cheapest!.month! < best!.month!);
 });
 
-test("a table with enough headroom is kept, and one without is not", (t) => {
+test("a table with enough headroom is kept, and one without is not [slow]", (t) => {
   const load = { rate: "100/s", writes: "1", length: "2h", rcu: "1" };
   const recommend = (wcu: string) => advise({ load: { ...load, wcu } }).cures[0]!;
   t.like(recommend("140"), { what: "current configuration", role: "recommended" });
@@ -119,14 +119,14 @@ test("a table with enough headroom is kept, and one without is not", (t) => {
   });
 });
 
-test("a schedule that is fitted to the sample is not kept", (t) => {
+test("a schedule that is fitted to the sample is not kept [slow]", (t) => {
   const load = { rate: "50/s:1h,100/s:1h", writes: "1", wcu: "65", updateTable: "50min:130" };
   const { asItIs, cures } = advise({ load });
   t.is(asItIs.withMoreTraffic, 0);
   t.is(cures[0]!.load.updateTable, undefined);
 });
 
-test("a raised quota is used, and the account quota is respected", (t) => {
+test("a raised quota is used, and the account quota is respected [slow]", (t) => {
   const load = { rate: "35000/s", writes: "1", keys: "1G", length: "2h" };
   const settings = { tableQuota: "200000", accountQuota: "200000" };
   t.like(advise({ load, settings }).cures[0], {
@@ -165,13 +165,13 @@ function adviseOnMetrics(capacity: DescribedTable["capacity"], columns: number) 
   return advise({ table, metrics: readMetrics(text, table) });
 }
 
-test("the peak in the metrics of a GSI is moved too", (t) => {
+test("the peak in the metrics of a GSI is moved too [slow]", (t) => {
   const [best, cheapest] = adviseOnMetrics({ mode: "on-demand" }, 4).cures;
   t.true(readProvisioned(best!.flags.indexRcu!)!.least > 1_000);
   t.true(best!.withMovedPeak! <= 0.001 && cheapest!.withMovedPeak! > 0.001);
 });
 
-test("capacity that the metrics do not show keeps its value or its mode", (t) => {
+test("capacity that the metrics do not show keeps its value or its mode [slow]", (t) => {
   const { cures, warnings } = adviseOnMetrics({ mode: "provisioned", read: 77, write: 77 }, 3);
   t.like(cures[0]!.flags, { wcu: "715..2000:70%", indexRcu: "77" });
   t.regex(warnings.join(), /do not include the reads of GSI a.*keeps its current value/);
@@ -179,7 +179,7 @@ test("capacity that the metrics do not show keeps its value or its mode", (t) =>
   t.false([...onDemand.cures, ...onDemand.others].some(({ flags }) => "wcu" in flags));
 });
 
-test("the warnings name ignored resources, month 12 and the charge for pre-warming", (t) => {
+test("the warnings name ignored resources, month 12 and the charge for pre-warming [slow]", (t) => {
   const note = { kind: "ignored", subject: "backup", affectsAnswer: true } as const;
   const table = { sortKey: "at", noteDetails: [{ ...note, text: "Ignored the resource backup." }] };
   const load = { rate: "0/s:1h,20000/s:10min", writes: "1", keys: "1M", sortKeys: "time" };

@@ -73,7 +73,7 @@ test("a full item collection makes the answer no, or qualifies it if that comes 
   );
 });
 
-test("the recommendation keeps every item collection below its limit for 12 months", (t) => {
+test("the recommendation keeps every item collection below its limit for 12 months [slow]", (t) => {
   const { asItIs, cures, warnings } = advise({ table: withLsi, load: readings });
   t.false(asItIs.meetsTarget);
   t.regex(warnings.join(), /GSI instead of the LSI/);
@@ -102,7 +102,7 @@ function createMetrics(seconds: number, points: number) {
   return readMetrics([header, ...rows].join("\n"));
 }
 
-test("metrics that can hide a peak do not justify less capacity", (t) => {
+test("metrics that can hide a peak do not justify less capacity [slow]", (t) => {
   for (const metrics of [createMetrics(86_400, 3), createMetrics(3_600, 6)]) {
     const { cures, warnings } = advise({ metrics });
     t.like(cures[0], { what: "current configuration", withHiddenPeak: 0 });
@@ -115,7 +115,7 @@ test("metrics that can hide a peak do not justify less capacity", (t) => {
   t.is(advise({ metrics: createMetrics(300, 24) }).cures[0]!.what, "auto scaling");
 });
 
-test("a hot GSI key that is the table's sort key gets shards that fit most placements", (t) => {
+test("a hot GSI key that is the table's sort key gets shards that fit most placements [slow]", (t) => {
   const index = { name: "by-sk", partitionKey: "sk", sortKey: "pk", projection: "all" } as const;
   const table = { sortKey: "sk", indexes: [{ ...index, kind: "global" as const }] };
   const load = { writes: "1", keys: "sequential:1M", sortKeys: "1" };
@@ -147,7 +147,7 @@ test("reads of many items under one key get more keys, and no cache", (t) => {
   t.notRegex(warnings.join(), /cache|one item/);
 });
 
-test("a growing time series gets a time bucket, and the class that is cheaper for the year", (t) => {
+test("a growing time series gets a time bucket, and the class that is cheaper for the year [slow]", (t) => {
   const load = { ...readings, keys: "hot:0.2:200", rate: "50/s", length: "24h" };
   const { cures, warnings } = advise({ table: withLsi, load });
   const [best] = cures;
@@ -157,7 +157,7 @@ test("a growing time series gets a time bucket, and the class that is cheaper fo
   t.is(best!.flags.tableClass, "standard-ia");
 });
 
-test("a table keeps its warm throughput in another mode, at no charge", (t) => {
+test("a table keeps its warm throughput in another mode, at no charge [slow]", (t) => {
   const job = { rate: "17000/s:177s,0/s", length: "24h", writes: "1", keys: "1M" };
   const { cures, warnings } = advise({ load: { ...job, wcu: "30000", rcu: "100" } });
   t.like(cures[0], { what: "on-demand mode", flags: { warmWcu: "30000" }, meetsTarget: true });
@@ -176,7 +176,7 @@ test("shards fit in most key placements, without pre-warming", (t) => {
   t.true((planCapacity({ table, load: cures[0]!.load }).placementRisk ?? 0) <= 0.1);
 });
 
-test("the recommendation serves spikes that last longer than those of the sample", (t) => {
+test("the recommendation serves spikes that last longer than those of the sample [slow]", (t) => {
   const reads = { length: "2h", writes: "0", itemBytes: "500B", keys: "1M" };
   const [best] = advise({ load: { ...reads, rate: "100/s:590s,12000/s:10s,repeat" } }).cures;
   const longer = { ...(best?.load ?? reads), rate: "100/s:585s,12000/s:15s,repeat" };
@@ -206,7 +206,7 @@ test("the recommendation leaves the projection of an LSI as it is", (t) => {
   t.false([...cures, ...others].some(({ flags }) => "projection" in flags));
 });
 
-test("only the GSI is pre-warmed if the table has enough partitions", (t) => {
+test("only the GSI is pre-warmed if the table has enough partitions [slow]", (t) => {
   const index = { name: "by-shop", partitionKey: "shop", projection: "all" } as const;
   const table = { indexes: [{ ...index, kind: "global" as const }] };
   const load = { rate: "2500/s:1h", writes: "1", keys: "1G", attributes: "shop=zipf:0.1:8" };

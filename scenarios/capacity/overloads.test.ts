@@ -8,7 +8,7 @@ const run = async (description: object) =>
   simulate(await parseScenario(JSON.stringify(description)), { seed: 1 });
 
 for (const [name, description] of Object.entries(healthy))
-  test(`no overload: ${name}`, async (t) => {
+  test(`no overload: ${name} [check]`, async (t) => {
     const { verdict, cases } = await run(description);
     t.is(verdict, "holds");
     t.is(cases[0]!.facts!.overloads, undefined);
@@ -17,7 +17,7 @@ for (const [name, description] of Object.entries(healthy))
 
 const { "slow function with single records": drained, ...others } = overloaded;
 
-test("no duration is promised for a backlog that the end of a run works off", async (t) => {
+test("no duration is promised for a backlog that the end of a run works off [slow]", async (t) => {
   t.regex((await run(drained)).checkSummary!, /met, but may not last: .* and sustains [\d.]+\.$/);
   const { metrics } = (await run({ ...drained, duration: "20s" })).cases[0]!;
   t.is(metrics!.streamBacklog, 0);
@@ -26,7 +26,7 @@ test("no duration is promised for a backlog that the end of a run works off", as
 });
 
 for (const [name, description] of Object.entries(others))
-  test(`the printed duration breaks the limit: ${name}`, async (t) => {
+  test(`the printed duration breaks the limit: ${name}${name === "puts that follow throttled reads" ? "" : " [slow]"}`, async (t) => {
     const { verdict, checkSummary = "", cases } = await run(description);
     t.is(verdict, "holds");
     const [, duration] =

@@ -6,7 +6,7 @@ import { scenarioAliases } from "./aliases.ts";
 
 const scenarios = new URL("./", import.meta.url);
 
-test("every released scenario name loads its renamed scenario and keeps the released name", async (t) => {
+test("every released scenario name loads its renamed scenario and keeps the released name [slow]", async (t) => {
   for (const [alias, name] of scenarioAliases) {
     t.true(scenarioNames.includes(name) && !scenarioNames.includes(alias), alias);
     const current = await findScenario({ scenarios }, name);
@@ -14,7 +14,7 @@ test("every released scenario name loads its renamed scenario and keeps the rele
   }
 });
 
-test("a released name works without the word run, and gives the same fingerprint", async (t) => {
+test("a released name works without the word run, and gives the same fingerprint [slow]", async (t) => {
   const run = async (name: string) =>
     JSON.parse(
       (

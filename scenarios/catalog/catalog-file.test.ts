@@ -19,7 +19,7 @@ test("at least 70 scenarios are files, including those of the README", (t) => {
     t.true(names.includes(name), name);
 });
 
-test("every copy is valid for the published schema, and every alias has its case", async (t) => {
+test("every copy is valid for the published schema, and every alias has its case [slow]", async (t) => {
   const schema = JSON.parse(readFileSync("docs/scenario.schema.json", "utf8"));
   const validate = new Ajv({
     allowUnionTypes: true,

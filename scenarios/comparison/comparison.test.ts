@@ -115,7 +115,7 @@ test("the consistency verdict is unknown if no write was acknowledged", (t) => {
   t.is(checkLinearizable([refused, read], []).verdict, "unknown");
 });
 
-test("faults are applied to the equivalent machines of the other system", async (t) => {
+test("faults are applied to the equivalent machines of the other system [slow]", async (t) => {
   const contenders = await Promise.all(
     listedSystems
       .filter(({ name }) => name === "dynamodb" || name === "dynamo")
@@ -131,7 +131,7 @@ test("faults are applied to the equivalent machines of the other system", async 
   }
 });
 
-test("a multi-step transfer is recorded as one request", (t) => {
+test("a multi-step transfer is recorded as one request [slow]", (t) => {
   const { operations } = buildSharedWorld(moneyMovesOnce, 1).script;
   const transfers = operations.filter(({ call }) => "move" in call && call.move !== undefined);
   t.true(transfers.length > 100);

@@ -30,7 +30,7 @@ test("a system that cannot run the workload is rejected with the reason", async 
   });
 });
 
-test("a ported run checks the system's own guarantees", async (t) => {
+test("a ported run checks the system's own guarantees [slow]", async (t) => {
   const ported = await portScenario(leaderCrash, "relational:on");
   const { result } = runScenario(ported, {
     seed: 7,

@@ -39,17 +39,17 @@ workload: { rate: 20/s, requests: read-then-put }
 faults: [{ at: 3s, crash: routers, for: 10s }]
 duration: 18s`;
 
-test("a comparison starts with the table's items", async (t) => {
+test("a comparison starts with the table's items [slow]", async (t) => {
   const { first } = await runBoth(t, largeItems);
   t.true(first.throttledOverall! > 0.5, "about 73 RCU of reads do not fit into 20");
 });
 
-test("a read-modify-write that fails at its read is part of a write outage", async (t) => {
+test("a read-modify-write that fails at its read is part of a write outage [slow]", async (t) => {
   const { first } = await runBoth(t, routerCrash);
   t.true(Math.abs(first.longestOutage! - 10_000) < 500);
 });
 
-test("replayed requests keep the initial items and the request mix", async (t) => {
+test("replayed requests keep the initial items and the request mix [slow]", async (t) => {
   const replay = async (text: string) => {
     const file = await parseScenario(text);
     const contenders = await loadContenders(file, undefined);
@@ -76,7 +76,7 @@ test("a client that restarts does not replay its earlier requests", async (t) =>
   t.true(windows.reduce((sum, { asked }) => sum + asked, 0) < requests.count);
 });
 
-test("both commands count the reads that miss another Region's write", async (t) => {
+test("both commands count the reads that miss another Region's write [slow]", async (t) => {
   const { first, comparison } = await runBoth(
     t,
     `systems: [dynamodb]
@@ -97,7 +97,7 @@ test("a counter that the workload deletes has no lost increments", async (t) => 
   t.is(first.lost, 0);
 });
 
-test("traffic is counted during the workload, and every compared metric can be bounded", async (t) => {
+test("traffic is counted during the workload, and every compared metric can be bounded [slow]", async (t) => {
   const { first, result } = await runBoth(
     t,
     `systems: [mongodb:majority]
@@ -186,14 +186,14 @@ faults: [{ at: 1s, isolate: eu-west-1, for: 3s }]`,
 };
 
 for (const [title, setup] of Object.entries(setups)) {
-  test(`every database has the same run in both commands, with ${title}`, async (t) => {
+  test(`every database has the same run in both commands, with ${title} [slow]`, async (t) => {
     await runBoth(t, `${allSystems}\n${setup}\nduration: 6s`);
     await runBoth(t, `systems: [postgres]\n${setup}\nduration: 6s`, "dynamodb");
     await runBoth(t, `systems: [dynamodb]\n${setup}\nduration: 6s`, "mongodb:majority");
   });
 }
 
-test("a listed system gets the same random faults as in a run", async (t) => {
+test("a listed system gets the same random faults as in a run [slow]", async (t) => {
   const text = `systems: [dynamodb, postgres]
 workload: { rate: 5/s, writes: 100% }
 randomFaults: { intensity: 2, kinds: [crash] }

@@ -58,7 +58,7 @@ test("puts, updates and deletes in a request log write the GSI", (t) => {
   t.is(metrics.onDemandCostPerMillion, 1.25);
 });
 
-test("a sparse GSI is written for its share of the items", (t) => {
+test("a sparse GSI is written for its share of the items [slow]", (t) => {
   const load = { writes: 1, items: 1, rate: perSecond(200), keys: uniformKeys({ keys: 1e5 }) };
   const { metrics } = runTable(t, { indexes: [gsi({ coverage: 0.25 })] }, load);
   const share = metrics.onDemandCostPerMillion! / 0.625 - 1;

@@ -41,7 +41,7 @@ test("a table in service starts with burst capacity, and so does one with auto s
   t.true(served({ capacity: scaled, start: "new" }) < 0.5);
 });
 
-test("auto scaling raises the capacity of a GSI", (t) => {
+test("auto scaling raises the capacity of a GSI [slow]", (t) => {
   const served = (scaling: object) => {
     const capacity = { ...provisioned(1), ...scaling };
     const gsi = { ...globalIndex, capacity };
@@ -128,7 +128,7 @@ test("a batching window gathers more than one response", (t) => {
 });
 
 for (const changes of [{ "client.sdk": "botocore-1.43" }, { "client.adaptive": "on" }]) {
-  test(`retries go on after the workload ends, with ${Object.values(changes)}`, (t) => {
+  test(`retries go on after the workload ends, with ${Object.values(changes)} [check]`, (t) => {
     const burst = { from: 40, to: 40, length: seconds(2) };
     const outcome = (length: number) => {
       const rate = [burst, { from: 0, to: 0 }];
@@ -154,14 +154,14 @@ test("a scan that is under way when the workload ends reads all of its pages", (
   t.regex(result.sentence, /^(\d+) of \1 requests served/);
 });
 
-test("every acknowledged write is read back, however many items the workload writes", (t) => {
+test("every acknowledged write is read back, however many items the workload writes [slow]", (t) => {
   const load = { writes: 1, keys: keys(1e6), items: 400, length: seconds(2) };
   const { metrics } = runTable(t, {}, { ...load, rate: perSecond(300) });
   t.true(metrics.acknowledged! > 500);
   t.is(metrics.writesReadBack, metrics.acknowledged);
 });
 
-test("the final reads wait for throttled replication between Regions", (t) => {
+test("the final reads wait for throttled replication between Regions [slow]", (t) => {
   const { metrics, result } = runTable(
     t,
     {

@@ -24,7 +24,7 @@ test("about 41% of seeds put three of five shards on one partition", (t) => {
   t.true(share >= 0.3 && share <= 0.52, String(share));
 });
 
-test("a run and a plan throttle five shards only if the seed crowds them", async (t) => {
+test("a run and a plan throttle five shards only if the seed crowds them [slow]", async (t) => {
   const file = `systems: [dynamodb]
 table: { partitionKey: key }
 client: { attempts: 1 }
@@ -85,7 +85,7 @@ workload: { rate: 20/s, keys: 20, items: 20 }`,
 topology: { zones: { a: 2, b: 2, c: 2 } }
 workload: { rate: 20/s, keys: 20, items: 20, requests: { put: 1, scan: 1 } }`,
 })) {
-  test(`checks follow the placement of ${name}`, async (t) => {
+  test(`checks follow the placement of ${name} [check]`, async (t) => {
     for (const run of await runEachSystem(`${text}\nduration: 3s`)) {
       t.deepEqual(run.failures, []);
       t.true(run.metric("requestsServed") > 0.9);
@@ -93,7 +93,7 @@ workload: { rate: 20/s, keys: 20, items: 20, requests: { put: 1, scan: 1 } }`,
   });
 }
 
-test("a file is accepted if its faults take effect with the fixed placement", async (t) => {
+test("a file is accepted if its faults take effect with the fixed placement [slow]", async (t) => {
   const text = `systems: [dynamodb]
 table: { partitions: 4 }
 workload: { rate: 10/s }

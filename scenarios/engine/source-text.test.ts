@@ -14,7 +14,7 @@ test("internal IDs are removed from a source, and citations are kept", (t) => {
     t.is(removeInternalIds(source), expected);
 });
 
-test("no built-in scenario, setting or check shows an internal ID as its source", async (t) => {
+test("no built-in scenario, setting or check shows an internal ID as its source [slow]", async (t) => {
   const catalog = await loadAllScenarios({ scenarios: new URL("../catalog/", import.meta.url) });
   const sources = catalog.flatMap(({ source, cases }) => [
     source,

@@ -59,7 +59,7 @@ for (const [name, [file, step, event]] of Object.entries(steps)) {
   const build = (disabled: boolean, fields: object = { duration: "2s" }) =>
     buildScenario({ ...file, ...fields, faults: [{ at: "1s", ...step, disabled }] });
 
-  test(`${name} does not happen if it is disabled or cut off`, (t) => {
+  test(`${name} does not happen if it is disabled or cut off [check]`, (t) => {
     const scenario = build(false);
     const { events } = run(scenario);
     t.true(events.has(event), [...events].join());
@@ -146,7 +146,7 @@ test("a disabled capacity change passes no value to the next one", (t) => {
   t.like(listTimeline(scenario, scenario.cases[0])[1]!.spec, { read: 50, write: 80 });
 });
 
-test("the timeline has faults, Region switches and table changes in time order", (t) => {
+test("the timeline has faults, Region switches and table changes in time order [slow]", (t) => {
   const scenario = buildScenario({
     systems: ["dynamodb"],
     table: { regions: ["us-east-1", "us-west-2"], wcu: 50, rcu: 60 },

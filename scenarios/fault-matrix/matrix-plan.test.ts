@@ -1,7 +1,7 @@
 import test from "ava";
 import { planMatrix } from "./matrix-plan.ts";
 
-test("each column has only the keys and settings of its own system", async (t) => {
+test("each column has only the keys and settings of its own system [slow]", async (t) => {
   const text = `systems: [dynamodb, mongodb:majority, cassandra]
 table: { wcu: 50, indexes: [{ partitionKey: state }] }
 topology: { routers: 2, replicationFactor: 2 }

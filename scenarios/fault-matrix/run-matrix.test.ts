@@ -24,17 +24,17 @@ settings: { lockTimeout: 100ms }
 workload: { ${keys}, requests: interactive-transaction, keys: 4, items: 4, transactions: { writes: add-one } }
 expect: { survives: [link] }`;
 
-test("aborted transactions do not show a recovery", async (t) => {
+test("aborted transactions do not show a recovery [slow]", async (t) => {
   const cell = await runRow(lockedRows("rate: 3/s, isolation: repeatable-read"), "broken link");
   t.not(cell.verdict, "holds");
   t.regex(cell.reason!, /^recovers before the repair: /);
 });
 
-test("a cell tells lost updates from lost writes", async (t) => {
+test("a cell tells lost updates from lost writes [slow]", async (t) => {
   t.regex((await runRow(lockedRows("rate: 5/s"), "no fault")).summary, /7 updates lost/);
 });
 
-test("an outage until the repair fails the cell, its replay and its result from 0.5.0", async (t) => {
+test("an outage until the repair fails the cell, its replay and its result from 0.5.0 [slow]", async (t) => {
   const file =
     "systems: [cassandra:ALL]\nsettings: { clockError: 0s }\nexpect: { survives: crash }";
   const { verdict, fingerprint, text, run } = await runRow(file, "crash");
@@ -44,7 +44,7 @@ test("an outage until the repair fails the cell, its replay and its result from 
   t.like(upgradeCellRun(stored), { verdict, reason: "unavailable until the fault ends" });
 });
 
-test("a cell shows the outage of its own run", async (t) => {
+test("a cell shows the outage of its own run [slow]", async (t) => {
   const file = `systems: [dynamodb]
 table: { partitionKey: id, indexes: [{ name: by-status, partitionKey: status }] }
 workload: { rate: 15/s, requests: { put: 5, get: 3, query: 2 }, index: by-status, attributes: { status: 200 }, keys: 300 }
@@ -58,7 +58,7 @@ expect: { survives: [outage, partition], maxOutage: 10s }`;
   }
 });
 
-test("a fault without any effect is survived, also in the replay", async (t) => {
+test("a fault without any effect is survived, also in the replay [slow]", async (t) => {
   const { verdict, facts, text } = await runRow(
     "systems: [dynamodb-partition]\nexpect: { survives: link }",
     "broken link between storage-b and storage-c",
@@ -87,13 +87,13 @@ for (const [subject, verdict, file, row] of [
     "outage of us-east-1",
   ],
 ] as const)
-  test(`the verdict of survives with ${subject} is "${verdict}"`, async (t) => {
+  test(`the verdict of survives with ${subject} is "${verdict}" [check]`, async (t) => {
     const cell = await runRow(`${file}\nexpect: { survives: [crash, outage, partition] }`, row);
     t.is(cell.verdict, verdict, cell.summary);
     if (verdict !== "holds") t.regex(cell.reason!, /^recovers before the repair: /);
   });
 
-test("recovers-before-repair examines each fault of a timeline", async (t) => {
+test("recovers-before-repair examines each fault of a timeline [slow]", async (t) => {
   const { cases } = await runFile(`systems: [dynamodb-partition]
 workload: { rate: 30/s }
 faults: [{ at: 1s, crash: storage-a, for: 9s }, { at: 12s, crash: [storage-b, storage-c], for: 9s }]

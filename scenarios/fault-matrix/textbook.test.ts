@@ -129,7 +129,7 @@ settings: { synchronous_mode: "on", synchronous_mode_strict: true }`,
 };
 
 for (const [name, [file, faults, ...answers]] of Object.entries(deployments))
-  test(`the fault matrix has the textbook answers for ${name}`, async (t) => {
+  test(`the fault matrix has the textbook answers for ${name} [slow]`, async (t) => {
     const { cells, verdict, sentence } = await runFaultMatrix(await parseScenario(file), {
       faults,
     });

@@ -39,7 +39,7 @@ async function findCounterexample(t: ExecutionContext, property: () => void) {
   return parse(findFile(error));
 }
 
-test("short and overlapping faults are ordinary samples", (t) => {
+test("short and overlapping faults are ordinary samples [slow]", (t) => {
   const fault = fc.record({
     isolate: fc.constantFrom("leader", "follower"),
     at: millis(0, 2_000),
@@ -54,7 +54,7 @@ test("short and overlapping faults are ordinary samples", (t) => {
   );
 });
 
-test("a fault that never takes effect fails the property, also beside others and empty timelines", (t) => {
+test("a fault that never takes effect fails the property, also beside others and empty timelines [slow]", (t) => {
   const crash = { at: "100ms", crash: "storage-a", for: "800ms" };
   const drawn = (keys = {}) =>
     fc
@@ -64,7 +64,7 @@ test("a fault that never takes effect fails the property, also beside others and
   t.notThrows(check(drawn({ requireFaultEffects: false })));
 });
 
-test("a fault that never takes effect is found after a drawn array, and among other kinds", (t) => {
+test("a fault that never takes effect is found after a drawn array, and among other kinds [slow]", (t) => {
   const keys = { duration: "3s", expect: { holds: "linearizable" } };
   const crash = { at: "100ms", crash: "storage-a", for: "800ms" };
   const pauses = fc.constantFrom([], [{ at: "0s", pause: "storage-b", for: "50ms" }]);
@@ -90,7 +90,7 @@ test("a latency without a value is drawn again if only other requests failed", (
   t.notThrows(check(drawn));
 });
 
-test("a false limit shrinks to a broken run, and its path replays it", async (t) => {
+test("a false limit shrinks to a broken run, and its path replays it [slow]", async (t) => {
   const drawn = millis(1, 3_000).map((length) => ({
     duration: "6s",
     faults: [{ pause: "leader", at: "0ms", for: length }],
@@ -102,7 +102,7 @@ test("a false limit shrinks to a broken run, and its path replays it", async (t)
   t.throws(check(drawn, { path: /path: "(.*)"/.exec(message)![1]! }), { message });
 });
 
-test("an outage at the end of the workload is decided with the same ends of faults", async (t) => {
+test("an outage at the end of the workload is decided with the same ends of faults [slow]", async (t) => {
   const late = (maxOutage: string) => ({
     ...base,
     duration: "2s",
@@ -129,7 +129,7 @@ test("only the unfinished limit is taken from the longer run", (t) => {
   t.notThrows(checkOne({ duration: "2s", faults: [{ at: "1500ms", crash: "leader" }], expect }));
 });
 
-test("a lag at the end of the workload is decided", async (t) => {
+test("a lag at the end of the workload is decided [slow]", async (t) => {
   const lag = (max: string) =>
     checkOne({
       systems: "dynamodb",
@@ -143,7 +143,7 @@ test("a lag at the end of the workload is decided", async (t) => {
   await findCounterexample(t, lag("1.2s"));
 });
 
-test("a filled-in duration does not end a permanent outage", async (t) => {
+test("a filled-in duration does not end a permanent outage [slow]", async (t) => {
   for (const at of ["0s", "1s"]) {
     const faults = [{ at, crash: ["storage-a", "storage-b"] }];
     const file = await findCounterexample(t, checkOne({ faults, expect: { maxOutage: "25s" } }));
@@ -157,7 +157,7 @@ test("a given duration does not end a permanent outage", async (t) => {
   t.deepEqual((await findCounterexample(t, checkOne(keys))).faults, faults);
 });
 
-test("an open outage of a scenario in code is undecided, however many other runs pass", (t) => {
+test("an open outage of a scenario in code is undecided, however many other runs pass [slow]", (t) => {
   const limits = [outageAtMost(seconds(10)), within("longestOutage", { atMost: 10_000 }, "", "")];
   for (const limit of limits) {
     const drawn = fc
@@ -170,7 +170,7 @@ test("an open outage of a scenario in code is undecided, however many other runs
   }
 });
 
-test("a limit that stays undecided fails, however many other runs pass", (t) => {
+test("a limit that stays undecided fails, however many other runs pass [slow]", (t) => {
   const expect = { metrics: { writeLatencyP99: { max: "1min" } } };
   for (const at of ["0s", "1s"]) {
     const drawn = fc
@@ -189,7 +189,7 @@ test("a missed minimum of events is not drawn again", (t) => {
   t.throws(check(drawn), { message: /may hide a failure.*reached 1 time/ });
 });
 
-test("runs with nothing to examine are drawn again, unless nearly all of a system are", (t) => {
+test("runs with nothing to examine are drawn again, unless nearly all of a system are [slow]", (t) => {
   const mix = (writes: number, systems = base.systems) => ({
     systems,
     workload: { keys: 1, writes },

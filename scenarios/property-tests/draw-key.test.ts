@@ -28,7 +28,7 @@ function listRuns(scenarios: fc.Arbitrary<unknown>, runs: number) {
   return { runs: histories!.length, different: new Set(histories).size, warnings };
 }
 
-test("runs counts different runs", (t) => {
+test("runs counts different runs [slow]", (t) => {
   t.deepEqual(listRuns(fc.constant(description), 100), { runs: 100, different: 100, warnings: [] });
 });
 

@@ -34,20 +34,20 @@ const buildVoteStorm = (...laterFaults: object[]) =>
     }),
   );
 
-test("the default budget stops a message storm, and the error names its message", (t) => {
+test("the default budget stops a message storm, and the error names its message [slow]", (t) => {
   t.timeout(300_000);
   t.throws(() => everyScenarioHolds(fc.constant(buildVoteStorm())), {
     message: /^A run exceeded its budget of [12],\d{3},\d{3} events .* message was "request-vote"/,
   });
 });
 
-test("the budget also stops the probe that resolves a role after a storm", (t) => {
+test("the budget also stops the probe that resolves a role after a storm [slow]", (t) => {
   const storm = buildVoteStorm({ at: "55s", pause: "follower", for: "1s" });
   const [only] = prepare({ ...storm, drawBudget: 60_000 }, { seed: 1, changes: {} });
   t.is(only!.assembled.schedule.length, 3);
 });
 
-test("the error has the draw's file, and a value of maxEvents with which the draw passes", async (t) => {
+test("the error has the draw's file, and a value of maxEvents with which the draw passes [slow]", async (t) => {
   const { message } = t.throws(check({}, { maxEvents: 500 }));
   t.regex(message, /most frequent message was "[a-z-]+" \(\d+ times\).* \{ maxEvents: 5000 \}/);
   t.regex(message, /^replay: .*\{ seed: 1, path: "0", maxEvents: 500 \}/m);
@@ -73,13 +73,13 @@ for (const [name, keys, change] of [
     /readBack/,
   ],
 ] as const)
-  test(`a repetition with ${name} has the budget too`, (t) => {
+  test(`a repetition with ${name} has the budget too [check]`, (t) => {
     const { message } = t.throws(check(keys, { maxEvents: simulate(build(keys)).events }));
     t.regex(message, /^A run exceeded its budget/);
     t.regex(message, change);
   });
 
-test("a violation before the budget ends is reported and shrunk", (t) => {
+test("a violation before the budget ends is reported and shrunk [slow]", (t) => {
   const scenario = build({ duration: "20s" });
   const bug = { bug: "ack-before-quorum" };
   const cases = scenario.cases.map((each) => ({ ...each, system: each.system.with(bug) }));
@@ -91,7 +91,7 @@ test("a violation before the budget ends is reported and shrunk", (t) => {
   t.true(result.events < 1_100);
 });
 
-test("shrinking discards a candidate that exceeds the budget", (t) => {
+test("shrinking discards a candidate that exceeds the budget [slow]", (t) => {
   const drawn = fc.noBias(fc.nat(1_000)).map((size) => ({
     ...base,
     workload: { rate: size === 0 ? 500 : 20 },
@@ -114,7 +114,7 @@ for (const systems of ["dynamodb", "dynamo", "cassandra", "mongodb", "postgres"]
     t.true(4 * run.events < assembled.drawBudget!, `${run.events} of ${assembled.drawBudget}`);
   });
 
-test("a request that is retried throughout an outage adds more budget than it uses", (t) => {
+test("a request that is retried throughout an outage adds more budget than it uses [slow]", (t) => {
   const [low, high] = [1, 2].map((rate) => {
     const scenario = build({
       systems: "dynamodb",

@@ -20,7 +20,7 @@ test("a correct system passes", (t) => {
   t.notThrows(() => everyScenarioHolds(of(""), { runs: 4 }));
 });
 
-test("a bug is found, shrunk to one write, and reproduced by seed and path", (t) => {
+test("a bug is found, shrunk to one write, and reproduced by seed and path [slow]", (t) => {
   const find = (options: { seed: number; path?: string }) =>
     t.throws(() => everyScenarioHolds(of("ack-before-quorum"), options), {
       instanceOf: CheckFailure,

@@ -27,7 +27,7 @@ const drawCrashes = (systems: string, kind: string, ...added: object[]) =>
 const readAddedFault = ({ message }: Error): object =>
   parse(/by adding the fault (\{.*\})\.$/m.exec(message)![1]!);
 
-test("the suggested fault makes a crash tear a write on every seed", (t) => {
+test("the suggested fault makes a crash tear a write on every seed [slow]", (t) => {
   const draw = (...added: object[]) => drawCrashes("dynamodb-partition", "torn-write", ...added);
   const error = t.throws(check(draw(), { seed: 1 }), { message: /^None of 50 runs tested/ });
   // A search with fewer runs has fewer chances to tear a write.
@@ -36,7 +36,7 @@ test("the suggested fault makes a crash tear a write on every seed", (t) => {
 });
 
 for (const systems of ["dynamodb", "dynamo", "cassandra", "mongodb", "postgres"])
-  test(`the suggested faults make ${systems} lose an unflushed write`, (t) => {
+  test(`the suggested faults make ${systems} lose an unflushed write [slow]`, (t) => {
     const kind = "lost-unsynced-writes";
     const withoutCrash = fc.constant({ systems, faults: [{ at: "0s", [kind]: "leader" }] });
     const error = t.throws(check(withoutCrash, { runs: 1 }), { message: /crash that machine/ });
@@ -56,7 +56,7 @@ const changes: readonly (readonly [fault: string, advice: RegExp, change: string
 ];
 
 for (const [fault, advice, change] of changes)
-  test(`the advice for "${fault}" leads to "${change}"`, (t) => {
+  test(`the advice for "${fault}" leads to "${change}" [slow]`, (t) => {
     const checkWith = (keys: string) => {
       const last = { at: "1s", ...parse(`{ ${fault} }`), ...parse(`{ ${keys} }`) };
       const faults = [{ at: "500ms", crash: "router-a" }, last];
@@ -66,7 +66,7 @@ for (const [fault, advice, change] of changes)
     t.notThrows(checkWith(change));
   });
 
-test("the advice for a duplication on connections is to use datagrams", (t) => {
+test("the advice for a duplication on connections is to use datagrams [slow]", (t) => {
   const faults = [{ at: "0s", duplication: "50%" }];
   t.throws(check(fc.constant({ faults }), { runs: 1 }), {
     message: /To give it an effect, set topology.transport to datagrams/,

@@ -22,7 +22,7 @@ test("a passing search returns its evidence", (t) => {
   t.true(evidence.checks.some(({ name, runs }) => name === "linearizable" && runs === 5));
 });
 
-test("a failure comes with a scenario that reproduces it", (t) => {
+test("a failure comes with a scenario that reproduces it [slow]", (t) => {
   const error = t.throws(() => fuzz("dynamodb", { bug: "ack-before-quorum", shrinkBudget: 0 }), {
     instanceOf: CheckFailure,
   });
@@ -30,11 +30,11 @@ test("a failure comes with a scenario that reproduces it", (t) => {
   t.is(simulate(error.shrunk, { seed: error.seed, settings: error.settings }).verdict, "broken");
 });
 
-test("a write that survives a crash before its flush is no false alarm", (t) => {
+test("a write that survives a crash before its flush is no false alarm [slow]", (t) => {
   t.is(fuzz(singleCopy(), { seeds: 100 }).runs, 100);
 });
 
-test("a protocol that serves reads but no writes after a restart has not recovered", (t) => {
+test("a protocol that serves reads but no writes after a restart has not recovered [slow]", (t) => {
   const role: Role<{ readonly isReadOnly: boolean }, Request | Response, never, object> = {
     name: "store",
     start: (_self, _setup, { restarted }) => ({ isReadOnly: restarted }),
@@ -69,7 +69,7 @@ test("a search that stops early does not pass", (t) => {
   t.throws(() => fuzz(singleCopy(), { seeds: 1, maxEvents: 50 }), { message: /is unknown/ });
 });
 
-test("one run in 100 may have nothing to check, as in the command", (t) => {
+test("one run in 100 may have nothing to check, as in the command [slow]", (t) => {
   const draw = customGenerator(singleCopy());
   const unchecked = protocol({ name: "unchecked", deploy: singleCopy().deploy, guarantees: [] });
   // Only odd seeds use datagrams.
@@ -99,7 +99,7 @@ test("the generated run depends on the seed and not on the injected bug", (t) =>
   }
 });
 
-test("adding random faults does not hide a bug that only the history shows", (t) => {
+test("adding random faults does not hide a bug that only the history shows [slow]", (t) => {
   const changes = { bug: "no-duplicate-filter" };
   const seeds = [1, 2, 3, 4, 5, 6, 7, 8];
   // Connections would discard the duplicates.

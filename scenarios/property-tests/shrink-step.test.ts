@@ -54,7 +54,7 @@ function shrinkPauses(options: GeneratedOptions = {}) {
 
 const countFaults = ({ message }: Error) => message.match(/pause: /g)!.length;
 
-test("shrinking removes faults in few runs, and its path replays the result", (t) => {
+test("shrinking removes faults in few runs, and its path replays the result [slow]", (t) => {
   const found = shrinkPauses({ shrinkBudget: 0 });
   const shrunk = shrinkPauses();
   t.true(countFaults(found.error) > 1);
@@ -81,7 +81,7 @@ test("a failure keeps its released name, and describes itself as CheckFailure", 
   t.regex(error.message, /path: "\d+", shrinkBudget: 0, checks/);
 });
 
-test("progress appears after 10 s and then rarely, and when shrinking starts", (t) => {
+test("progress appears after 10 s and then rarely, and when shrinking starts [slow]", (t) => {
   const listLines = (step: number, work: () => void) => {
     const lines: string[] = [];
     let now = -step;

@@ -40,7 +40,7 @@ async function requireRerunFailure(t: ExecutionContext, drawn: fc.Arbitrary<neve
   return parse(file);
 }
 
-test("eventual reads are not linearizable after a crash", (t) => {
+test("eventual reads are not linearizable after a crash [slow]", (t) => {
   const crashes = fc.nat(5_000).map((at) => ({
     systems: "dynamodb:eventual",
     faults: [{ at: `${at}ms`, crash: "leader" }],
@@ -50,7 +50,7 @@ test("eventual reads are not linearizable after a crash", (t) => {
   t.regex(t.throws(property, { instanceOf: CheckFailure }).message, /^linearizable fails/);
 });
 
-test("a failure of a repetition shrinks", async (t) => {
+test("a failure of a repetition shrinks [slow]", async (t) => {
   const rates = fc.integer({ min: 20, max: 60 }).map((rate) => ({
     systems: "dynamodb:eventual",
     workload: { rate },
@@ -60,7 +60,7 @@ test("a failure of a repetition shrinks", async (t) => {
   t.is((await requireRerunFailure(t, rates as never)).workload.rate, 20);
 });
 
-test("a GSI query misses a new sign-up", async (t) => {
+test("a GSI query misses a new sign-up [slow]", async (t) => {
   const signUp = {
     systems: "dynamodb",
     table: { partitionKey: "id", indexes: [{ name: "by-email", partitionKey: "email" }] },
@@ -70,12 +70,12 @@ test("a GSI query misses a new sign-up", async (t) => {
   await requireRerunFailure(t, draw(signUp));
 });
 
-test("Dynamo at R = W = 1 has stale reads, in a case with its own workload", async (t) => {
+test("Dynamo at R = W = 1 has stale reads, in a case with its own workload [slow]", async (t) => {
   const cases = [{ name: "hot", workload: { rate: 40, keys: "hot:0.01:100", hotKey: "today" } }];
   await requireRerunFailure(t, draw({ systems: "dynamo:R1W1", cases, expect: fresh }));
 });
 
-test("another zone reads, unless the check is about one client's session", async (t) => {
+test("another zone reads, unless the check is about one client's session [slow]", async (t) => {
   const getReadBack = async (systems: string, expect: object) =>
     (await requireRerunFailure(t, draw({ systems, workload: { rate: 20 }, expect }))).workload
       .readBack;
@@ -91,7 +91,7 @@ test("a scenario in code is repeated too", (t) => {
   t.regex(t.throws(property, { instanceOf: CheckFailure }).message, /^no-stale-reads fails/);
 });
 
-test("a pass that survives the repetition prints one line with the reason", (t) => {
+test("a pass that survives the repetition prints one line with the reason [slow]", (t) => {
   const lines = listLines({ systems: "cassandra:QUORUM", expect: { holds: "linearizable" } });
   t.is(lines.length, 1);
   t.regex(lines[0]!, /^quorate: linearizable passed, but is not guaranteed .*because .*few keys/);
@@ -106,13 +106,13 @@ test("a pass without a guarantee of durability suggests a network partition", (t
   }
 });
 
-test("guaranteed passes, outage limits and limits above 0 print nothing", (t) => {
+test("guaranteed passes, outage limits and limits above 0 print nothing [slow]", (t) => {
   const expect = { ...fresh, ...limit("staleReads", 0), maxOutage: "5s" };
   t.deepEqual(listLines({ systems: "dynamodb", expect }), []);
   t.deepEqual(listLines({ systems: "dynamodb:eventual", expect: limit("staleReads", "2%") }), []);
 });
 
-test("a workload that times its own reads is not repeated", (t) => {
+test("a workload that times its own reads is not repeated [slow]", (t) => {
   const phases = {
     load: { until: "2s", writes: "100%" },
     rest: { until: "3s", rate: 1, writes: 0 },
@@ -125,7 +125,7 @@ test("a workload that times its own reads is not repeated", (t) => {
     t.is(listLines({ systems: "dynamo:R1W1", expect: fresh, ...keys }).length, 1);
 });
 
-test("a limit on stale reads needs a write, as the check does", (t) => {
+test("a limit on stale reads needs a write, as the check does [slow]", (t) => {
   for (const expect of [fresh, limit("staleReads", 0)]) {
     const keys = { systems: "dynamodb:eventual", workload: { rate: 10, writes: 0 }, expect };
     t.throws(() => listLines(keys), { message: /nothing to examine.*completed no write/ });

@@ -30,7 +30,7 @@ const crash = {
 
 const findFile = (message: string): string => /^# Save as .*?^seed: .*?$/ms.exec(message)![0];
 
-test("an object gives the same run as its file, on every system", async (t) => {
+test("an object gives the same run as its file, on every system [slow]", async (t) => {
   const description = {
     systems: ["dynamodb", "dynamo", "cassandra:ONE", "mongodb", "mysql", { system: "Postgres" }],
     table: { indexes: [{ partitionKey: "state" }] },
@@ -41,7 +41,7 @@ test("an object gives the same run as its file, on every system", async (t) => {
   t.deepEqual(simulate(buildScenario(description)).cases, simulate(file).cases);
 });
 
-test("an object has the errors of a file, at a path instead of a line", async (t) => {
+test("an object has the errors of a file, at a path instead of a line [slow]", async (t) => {
   for (const [text] of [...malformedFiles, ...inconsistentFiles]) {
     // Only a file may give this duration as a number.
     if (/gc_grace_seconds: \d/.test(text)) continue;

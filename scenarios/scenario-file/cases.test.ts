@@ -9,7 +9,7 @@ const run = async (file: object) => (await runFile(JSON.stringify(file))).result
 
 const shared = { workload: { rate: "10/s", writes: "100%" }, duration: "3s" };
 
-test("each case has the fingerprint of the file with its changes", async (t) => {
+test("each case has the fingerprint of the file with its changes [slow]", async (t) => {
   const crash = [{ at: "1s", crash: "leader", for: "1s" }];
   const table = { indexes: [{ partitionKey: "state" }] };
   const changes = [
@@ -28,7 +28,7 @@ test("each case has the fingerprint of the file with its changes", async (t) => 
   }
 });
 
-test("the manual's example has a control case, a relative bound and its answer", async (t) => {
+test("the manual's example has a control case, a relative bound and its answer [slow]", async (t) => {
   const { result } = await runFile(readFileSync("docs/example/arbiter.yaml", "utf8"));
   t.is(result.verdict, "holds");
   // The secondary is down for 20 s.
@@ -58,7 +58,7 @@ test("the table of cases starts with the bounded metrics, under either name", as
   t.deepEqual(result.figures!.slice(0, 2), ["acknowledgedRolledBack", "failovers"]);
 });
 
-test("a relative bound fails on either side, and an answer then stays hidden", async (t) => {
+test("a relative bound fails on either side, and an answer then stays hidden [slow]", async (t) => {
   const evaluate = (bounds: object) => {
     const expect = { metrics: { requests: { relativeTo: "slow", ...bounds } } };
     const cases = [{ name: "slow" }, { name: "fast", workload: { rate: "100/s" }, expect }];

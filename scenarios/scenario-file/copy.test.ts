@@ -115,7 +115,7 @@ systems: [dynamodb, { system: dynamo, expect: { violated: linearizable } }]`;
 });
 
 test.serial(
-  "the copy of every catalog file is valid, and expects no number and no failure",
+  "the copy of every catalog file is valid, and expects no number and no failure [slow]",
   async (t) => {
     t.true(paths.length > 80);
     for (const path of paths) {
@@ -138,7 +138,7 @@ for (const path of [
   "streams/stream-aggregate.yaml",
   "transactions/write-skew.yaml",
 ])
-  test.serial(`the copy of ${path} holds`, async (t) => {
+  test.serial(`the copy of ${path} holds [slow]`, async (t) => {
     const scenario = await parseScenario(copyScenarioFile(readCatalog(path)));
     const { recording } = runScenario(scenario, { seed: 1, mode: "fast", record: false });
     t.is(recording.result.verdict, "holds");

@@ -184,7 +184,7 @@ test("heal: leader brings back the machine that was the leader", async (t) => {
   t.like(assembleFirst(scenario).schedule, [{ machine: "storage-a-1", until: seconds(6) }]);
 });
 
-test("index-leader works on every database of a file with an index", async (t) => {
+test("index-leader works on every database of a file with an index [slow]", async (t) => {
   const table = "table: { indexes: [{ name: by-state, partitionKey: state }] }";
   const parseTarget = (target: string, systems: string) =>
     parse([`at: 1s, crash: "${target}"`], systems, table);

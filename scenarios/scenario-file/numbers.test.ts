@@ -56,7 +56,7 @@ function buildWith(key: NumericKey, number: number) {
 for (const group of ["the schema", ...databases]) {
   const listKeys = () => (databases.includes(group) ? listSettingKeys(group) : listSchemaKeys());
 
-  test(`only a stated limit rejects a number for a key of ${group}`, async (t) => {
+  test(`only a stated limit rejects a number for a key of ${group} [slow]`, async (t) => {
     const keys = await listKeys();
     t.true(keys.length > 15);
     const errors: unknown[] = [];
@@ -73,7 +73,7 @@ for (const group of ["the schema", ...databases]) {
     t.deepEqual(errors, []);
   });
 
-  test(`an accepted number for a key of ${group} runs like its printed file`, async (t) => {
+  test(`an accepted number for a key of ${group} runs like its printed file [slow]`, async (t) => {
     const draws = fc
       .constantFrom(...(await listKeys()))
       .chain((key) => fc.tuple(fc.constant(key), drawNumber(key)));
@@ -92,7 +92,7 @@ for (const group of ["the schema", ...databases]) {
   });
 }
 
-test("numbers at the ends of their ranges run", (t) => {
+test("numbers at the ends of their ranges run [slow]", (t) => {
   for (const keys of [
     { workload: { writes: 1e-7 } },
     { workload: { keys: `hot:${1e-7}:100` } },
@@ -107,7 +107,7 @@ test("numbers at the ends of their ranges run", (t) => {
   for (const rate of [1e-7, 5e-324]) t.is(runCase({ workload: { rate } }).verdict, "unknown");
 });
 
-test("a fault with a zero value changes nothing, and is reported with that reason", (t) => {
+test("a fault with a zero value changes nothing, and is reported with that reason [slow]", (t) => {
   for (const [fault, reason] of [
     [{ pause: "leader", for: "0ms" }, "its length is 0"],
     [{ crash: "followers", for: "1e-7s" }, "its length is 0"],
@@ -218,13 +218,13 @@ test("a setting receives a number unchanged, or states its limit", (t) => {
     t.throws(() => build({ settings }), { message: /expected at most \d/ });
 });
 
-test("a run waits for the messages that a very slow link has delayed", (t) => {
+test("a run waits for the messages that a very slow link has delayed [slow]", (t) => {
   for (const systems of databases)
     t.is(runCase({ systems, ...during({ "slow-link": "60s" }) }).verdict, "holds", systems);
 });
 
 for (const systems of databases) {
-  test(`overlapping faults at any times run on ${systems}`, (t) => {
+  test(`overlapping faults at any times run on ${systems} [slow]`, (t) => {
     const time = fc
       .oneof(fc.constantFrom(0, 1e-6, 1), fc.double({ min: 0.01, max: 1, noNaN: true }))
       .map((seconds) => `${seconds}s`);
@@ -275,7 +275,7 @@ test("input errors keep their fields, but do not print them", (t) => {
   }
 });
 
-test("a run waits for a stream function's batching window", (t) => {
+test("a run waits for a stream function's batching window [slow]", (t) => {
   t.is(runCase({ table: { stream: true, function: { window: "100s" } } }).verdict, "holds");
 });
 

@@ -39,7 +39,7 @@ for (const [crash, isProbed] of [
   });
 }
 
-test("the first run fixes the placement that a fault needs, and reports it once", (t) => {
+test("the first run fixes the placement that a fault needs, and reports it once [slow]", (t) => {
   const file = {
     systems: ["dynamodb"],
     table: { partitions: 4 },
@@ -65,7 +65,7 @@ test("the first run fixes the placement that a fault needs, and reports it once"
   t.true(one!.source.endsWith(notes[0]!));
 });
 
-test("every phase of a run is reported, which does not change the result", (t) => {
+test("every phase of a run is reported, which does not change the result [slow]", (t) => {
   const faults = [
     { at: "1s", crash: "followers", for: "2s" },
     { at: "2s", pause: "leader", for: "2s" },

@@ -95,12 +95,12 @@ test("every key reaches the systems that it applies to", async (t) => {
   t.deepEqual([seeds, question], [{ first: 5, count: 3 }, "Everything?"]);
 });
 
-test("a file can have every kind of fault", async (t) => {
+test("a file can have every kind of fault [slow]", async (t) => {
   const { faults } = await parseScenario(everyFault);
   t.deepEqual([...new Set(faults.map(({ kind }) => kind))].sort(), faultKindNames.toSorted());
 });
 
-test("JSON, a BOM, CRLF, no-break spaces and anchors give the same run as plain YAML", async (t) => {
+test("JSON, a BOM, CRLF, no-break spaces and anchors give the same run as plain YAML [slow]", async (t) => {
   const plain =
     "systems: [dynamo]\nduration: 1s\ntopology:\n  zones: {a: {nodes: 2}, b: {nodes: 2}}\n";
   const { fingerprint } = await run(plain);
@@ -168,7 +168,7 @@ test("bounds use the units that the file gives", async (t) => {
   t.is(await verdictWith("requestsServed: {max: 99%}"), "broken");
 });
 
-test("without expect, the run checks guarantees and says that a cut-off outage is a lower bound", async (t) => {
+test("without expect, the run checks guarantees and says that a cut-off outage is a lower bound [slow]", async (t) => {
   const { sentence, cases } = await run(
     "systems: dynamodb\nduration: 3s\nfaults: [{at: 2s, crash: leader}]",
   );

@@ -45,7 +45,7 @@ test("a worker waits for its response and its think time", async (t) => {
   t.true(Math.abs(system!.metric("requests") - 120) <= 6, `${system!.metric("requests")}`);
 });
 
-test("a bound can name a phase, and an event can have a minimum or a maximum", async (t) => {
+test("a bound can name a phase, and an event can have a minimum or a maximum [slow]", async (t) => {
   const getVerdict = async (expect: object) => {
     const phases = { slow: { until: "1s", rate: "10/s" }, fast: { until: "2s", rate: "100/s" } };
     const file = { systems: "dynamodb-partition", phases, expect };

@@ -10,7 +10,7 @@ const head = "systems: dynamodb-partition\nworkload: { rate: 10/s }\nduration: 4
 const withCrash = (length: string) =>
   `${head}faults: [{ at: 1s, crash: leader, for: ${length} }]\n`;
 
-test("each point has the metrics of the edited file, and its baseline those without faults", async (t) => {
+test("each point has the metrics of the edited file, and its baseline those without faults [slow]", async (t) => {
   const file = `${withCrash("1s")}seeds: 5..6\nvary: { faults.0.for: [500ms, 2s] }`;
   const { points, columns, verdict } = await study(await parseScenario(file), { baseline: true });
   t.is(verdict, "holds");
@@ -68,7 +68,7 @@ test("invalid options are rejected before the first run", async (t) => {
   await reject({ baseline: true }, /has none/);
 });
 
-test("the outcome says whether a user's table can sustain the load", async (t) => {
+test("the outcome says whether a user's table can sustain the load [slow]", async (t) => {
   const getOutcome = async (wcu: number) => {
     const file = `systems: [dynamodb]
 table: { wcu: ${wcu}, start: in-service }

@@ -57,7 +57,7 @@ for (const system of [
   const marked = system.settings.some(
     (each) => each.name === "defaultIdempotence" && !each.isDefault,
   );
-  test(`${system.name}${marked ? " with idempotent statements" : ""} applies an increment twice only if the application retries it`, (t) => {
+  test(`${system.name}${marked ? " with idempotent statements" : ""} applies an increment twice only if the application retries it [check]`, (t) => {
     const countExcess = (client: { readonly retryOnUnknownOutcome?: "all" }): number => {
       const workload = createWorkload({ update: 1 }, oneKey, 10);
       const { operations } = runWithHistory({
@@ -79,7 +79,7 @@ for (const system of [
   });
 }
 
-test("a Dynamo client repeats a plain put after an unknown outcome, but never an increment", (t) => {
+test("a Dynamo client repeats a plain put after an unknown outcome, but never an increment [slow]", (t) => {
   const countRepeats = (mix: { readonly put: 1 } | { readonly increment: 1 }): number => {
     const { operations } = runWithHistory({
       system: dynamo(),
@@ -99,7 +99,7 @@ test("a Dynamo client repeats a plain put after an unknown outcome, but never an
   t.is(countRepeats({ increment: 1 }), 0);
 });
 
-test("Cassandra retries only idempotent statements, and only after a closed connection", (t) => {
+test("Cassandra retries only idempotent statements, and only after a closed connection [slow]", (t) => {
   const listRetried = (defaultIdempotence: boolean, fault: FaultSpec): readonly string[] => {
     const { operations } = runWithHistory({
       system: cassandra({ defaultIdempotence, tokenAware: false }),

@@ -24,7 +24,7 @@ function mayBeExcused({ caughtBy, reproduction }: InjectedBug): boolean {
 }
 
 for (const database of databaseNames) {
-  test(`${database} raises no alarm in 40 runs under faults outside its guarantees`, (t) => {
+  test(`${database} raises no alarm in 40 runs under faults outside its guarantees [slow]`, (t) => {
     for (let seed = 1; seed <= 40; seed += 1)
       t.deepEqual(
         listAlarms(simulate(drawExemptRun(database, seed), { seed })),
@@ -33,7 +33,7 @@ for (const database of databaseNames) {
       );
   });
 
-  test(`a harmless fault at the end of a run hides no bug of ${database}`, async (t) => {
+  test(`a harmless fault at the end of a run hides no bug of ${database} [slow]`, async (t) => {
     const bugs: BugCatalog = (await import(`../bugs/${database}/catalog.ts`)).default;
     const hidden: string[] = [];
     let caught = 0;
@@ -74,6 +74,5 @@ const earlierAlarms = [
 ] as const;
 
 for (const [database, seed, title] of earlierAlarms)
-  test(title, (t) =>
-    t.deepEqual(listAlarms(simulate(drawExemptRun(database, seed), { seed })), []),
-  );
+  test(`${title} [check]`, (t) =>
+    t.deepEqual(listAlarms(simulate(drawExemptRun(database, seed), { seed })), []));

@@ -41,7 +41,7 @@ for (const name of readdirSync(new URL("systems/", scenarios)).filter((file) =>
   });
 }
 
-test("a scenario loads only the systems of its cases", async (t) => {
+test("a scenario loads only the systems of its cases [slow]", async (t) => {
   let checked = 0;
   for (const [name, file] of scenarioFiles) {
     const ties = [...readFileSync(file, "utf8").matchAll(/"\.\.\/\.\.\/systems\/([^"/]+)\.ts"/g)];

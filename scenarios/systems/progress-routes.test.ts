@@ -27,14 +27,14 @@ function check(fault: FaultSpec, settings = {}) {
   return cases[0]!.properties.find((each) => each.name === name);
 }
 
-test("every client's writes are required without one balancer, router, metadata server or link", (t) => {
+test("every client's writes are required without one balancer, router, metadata server or link [slow]", (t) => {
   const { checked } = check(lose("storage-a-1"))!;
   const faults = ["balancer-a", "router-a-1", "metadata-a"].map(lose);
   for (const fault of [...faults, block(["storage-a-1"], ["storage-b-1"])])
     t.like(check(fault), { verdict: "holds", checked });
 });
 
-test("a client whose connections all wait for a silent balancer owes no progress until its timeout", (t) => {
+test("a client whose connections all wait for a silent balancer owes no progress until its timeout [slow]", (t) => {
   const scenario = buildScenario({
     systems: "dynamodb",
     topology: { zones: { a: { clients: 1 }, b: { clients: 0 }, c: { clients: 0 } } },
@@ -58,12 +58,12 @@ for (const [bug, fault] of [
   ["balancer-stays-in-zone", lose("router-a-1")],
   ["index-retries-same-router", lose("router-a-1")],
 ] as const) {
-  test(`${bug} fails a written scenario`, (t) => {
+  test(`${bug} fails a written scenario [slow]`, (t) => {
     t.like(check(fault, { bug }), { verdict: "broken" });
   });
 }
 
-test("GSI writes leave a router that cannot reach other zones", (t) => {
+test("GSI writes leave a router that cannot reach other zones [slow]", (t) => {
   const fault = block(["router-a-1"], ["b", "c"]);
   t.like(check(fault), { verdict: "holds" });
   t.like(check(fault, { gsiRouterFailover: "off" }), { verdict: "broken" });
@@ -73,7 +73,7 @@ for (const [database, seeds] of [
   ["mongodb", [7, 27, 45]],
   ["relational", [194, 200]],
 ] as const) {
-  test(`a ${database} primary that only some clients reach is no false alarm`, (t) => {
+  test(`a ${database} primary that only some clients reach is no false alarm [slow]`, (t) => {
     const scenario = fuzzScenario(database, fuzzGenerators.get(database)!);
     for (const seed of seeds) t.is(simulate(scenario, { seed }).verdict, "holds");
   });
@@ -88,14 +88,14 @@ for (const [title, database, seed, setting] of [
     "resumesMapRequests",
   ],
 ] as const) {
-  test(title, (t) => {
+  test(`${title} [check]`, (t) => {
     const scenario = fuzzScenario(database, fuzzGenerators.get(database)!);
     t.is(simulate(scenario, { seed }).verdict, "holds");
     t.is(simulate(scenario, { seed, settings: { [setting]: "off" } }).verdict, "broken");
   });
 }
 
-test("no failover is required if only a standby that is never promoted has the whole log", (t) => {
+test("no failover is required if only a standby that is never promoted has the whole log [slow]", (t) => {
   const scenario = fuzzScenario("relational", fuzzGenerators.get("relational")!);
   for (const seed of [840_154, 840_258]) t.is(simulate(scenario, { seed }).verdict, "holds");
 });
@@ -109,7 +109,7 @@ test("a fuzz run of version 0.5.0 keeps its lasting outage and gets no lasting o
   t.deepEqual(listFaults(databases, 7), listFaults(fuzzGenerators, 7).slice(0, -1));
 });
 
-test("a Dynamo coordinator that receives forwarded writes but cannot respond is no false alarm", (t) => {
+test("a Dynamo coordinator that receives forwarded writes but cannot respond is no false alarm [slow]", (t) => {
   const scenario = fuzzScenario("dynamo", fuzzGenerators.get("dynamo")!);
   for (const seed of [973_042, 973_100]) t.is(simulate(scenario, { seed }).verdict, "holds");
 });

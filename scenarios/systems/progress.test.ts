@@ -25,13 +25,13 @@ function check(keys: object, settings = {}) {
 }
 
 for (const systems of ["dynamodb", "dynamo", "cassandra", "mongodb", "postgres"]) {
-  test(`${systems} makes progress while one node is down`, (t) => {
+  test(`${systems} makes progress while one node is down [check]`, (t) => {
     const workload = { rate: "1/s", requests: "put" };
     t.like(check({ systems, workload, duration: "190s" }).progress, { verdict: "holds" });
   });
 }
 
-test("a stalled GSI fails a written scenario that expects nothing, despite a harmless clock offset", (t) => {
+test("a stalled GSI fails a written scenario that expects nothing, despite a harmless clock offset [slow]", (t) => {
   const keys = {
     table: { indexes: [{ partitionKey: "state" }] },
     faults: [
@@ -49,7 +49,7 @@ for (const [title, keys, reason] of [
   ["no majority", { faults: [crash, { at: "1s", crash: "storage-b" }] }, /no partition has/],
   ["Cassandra at ALL", { systems: "cassandra:ALL", duration: "90s" }, /no write that the/],
 ] as const) {
-  test(`with ${title}, progress is unknown if expected and otherwise left out`, (t) => {
+  test(`with ${title}, progress is unknown if expected and otherwise left out [slow]`, (t) => {
     const { verdict, progress } = check(keys);
     t.is(verdict, "unknown");
     t.regex(progress!.reason, reason);
@@ -67,7 +67,7 @@ for (const [database, bug, seed] of [
   ["dynamodb", "lookups-stay-in-zone", 27],
   ["dynamodb", "followers-ignore-expired-lease", 27],
 ] as const) {
-  test(`only the progress check finds ${bug}`, (t) => {
+  test(`only the progress check finds ${bug} [slow]`, (t) => {
     const scenario = fuzzScenario(database, fuzzGenerators.get(database)!);
     const listFailures = (settings = {}) =>
       simulate(scenario, { seed, settings }).cases[0]!.properties.flatMap((each) =>
@@ -78,7 +78,7 @@ for (const [database, bug, seed] of [
   });
 }
 
-test("a lack of progress shrinks to one fault and replays", (t) => {
+test("a lack of progress shrinks to one fault and replays [slow]", (t) => {
   const search = () => fuzz("dynamo", { bug: "write-waits-for-all-replicas", seeds: [3] });
   const { shrunk, seed, settings } = t.throws(search, { instanceOf: CheckFailure });
   t.is(shrunk.faults.length, 1);
@@ -90,17 +90,17 @@ test("a fuzz run of version 0.4.0 gets no lasting fault", async (t) => {
   t.like(createScenario("dynamo", databases.get("dynamo")!).generate!(3, {}), { duration: 1e6 });
 });
 
-test("writes that outlast the router's timeout because of synchronous GSIs are no false alarm", (t) => {
+test("writes that outlast the router's timeout because of synchronous GSIs are no false alarm [slow]", (t) => {
   const scenario = fuzzScenario("dynamodb", fuzzGenerators.get("dynamodb")!);
   t.is(simulate(scenario, { seed: 392 }).verdict, "holds");
 });
 
-test("a retried put that another Region overtakes is no false alarm", (t) => {
+test("a retried put that another Region overtakes is no false alarm [slow]", (t) => {
   const scenario = fuzzScenario("dynamodb", fuzzGenerators.get("dynamodb")!);
   t.is(simulate(scenario, { seed: 2 }).verdict, "holds");
 });
 
-test("two of three replicas elect a leader after a handover between them is lost", (t) => {
+test("two of three replicas elect a leader after a handover between them is lost [slow]", (t) => {
   const scenario = fuzzScenario("dynamodb", fuzzGenerators.get("dynamodb")!);
   // The seeds lose the handover only with the packet loss of that release.
   const released = mapScenario(scenario, getReleaseAdapter({ version: "0.7.0" }).adaptScenario);
@@ -111,7 +111,7 @@ test("two of three replicas elect a leader after a handover between them is lost
   }
 });
 
-test("an idle group elects a leader after a drained one hands over to a killed follower", (t) => {
+test("an idle group elects a leader after a drained one hands over to a killed follower [slow]", (t) => {
   const scenario = buildScenario({
     systems: "dynamodb",
     table: { wcu: 100 },
@@ -129,7 +129,7 @@ test("an idle group elects a leader after a drained one hands over to a killed f
   t.deepEqual([check("on"), check("off")], ["holds", "broken"]);
 });
 
-test("three MongoDB secondaries that replicate from one another return to the primary", (t) => {
+test("three MongoDB secondaries that replicate from one another return to the primary [slow]", (t) => {
   const scenario = fuzzScenario("mongodb", fuzzGenerators.get("mongodb")!);
   t.is(simulate(scenario, { seed: 535 }).verdict, "holds");
   // The seed forms the cycle only with the driver's messages of that release.
@@ -139,12 +139,12 @@ test("three MongoDB secondaries that replicate from one another return to the pr
   t.is(simulate(released, { seed: 535, settings }).verdict, "broken");
 });
 
-test("TTL deletions that wait for a GSI do not count toward its backlog limit", (t) => {
+test("TTL deletions that wait for a GSI do not count toward its backlog limit [slow]", (t) => {
   const scenario = fuzzScenario("dynamodb", fuzzGenerators.get("dynamodb")!);
   t.is(simulate(scenario, { seed: 840_211 }).verdict, "holds");
 });
 
-test("a stream may lag in a run that exceeds its event budget", (t) => {
+test("a stream may lag in a run that exceeds its event budget [slow]", (t) => {
   const scenario = fuzzScenario("dynamodb", fuzzGenerators.get("dynamodb")!);
   // The seed exceeds the budget only with the streams of that release.
   const released = mapScenario(scenario, getReleaseAdapter({ version: "0.6.0" }).adaptScenario);
@@ -158,6 +158,6 @@ const lateRecoveries = [
 ] as const;
 
 for (const [name, seed, subject] of lateRecoveries)
-  test(`a run waits for ${subject}`, (t) => {
+  test(`a run waits for ${subject} [check]`, (t) => {
     t.is(simulate(fuzzScenario(name, fuzzGenerators.get(name)!), { seed }).verdict, "holds");
   });

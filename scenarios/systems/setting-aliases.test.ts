@@ -72,7 +72,7 @@ function findOtherValue({
 
 for (const [scope, factory, table] of owners) {
   const create = factory as (options?: object) => SystemUnderTest;
-  test(`${factory.name}: an old name changes the same setting as the standard name`, (t) => {
+  test(`${factory.name}: an old name changes the same setting as the standard name [check]`, (t) => {
     for (const { old, standard, values } of listAliases(scope)) {
       t.false(old in table, old);
       const { text, value } = findOtherValue((table as Settings)[standard]!);

@@ -45,7 +45,7 @@ function listDifferences(scenario: Scenario, seed: number, options: Partial<RunO
 /** A rerun for a cause runs no recorder, so it only takes time. */
 const recorded = { record: true, testsCauses: false };
 
-test("the comparison detects a subscription that omits steps", (t) => {
+test("the comparison detects a subscription that omits steps [slow]", (t) => {
   const subscriptions = [subscribe(replica, { receives: ["heartbeat"] })];
   const property = { ...logsAgree, name: "wrongly-subscribed", subscriptions };
   const scenario = buildReproduction(bugCatalog[0], false);
@@ -58,14 +58,14 @@ test("the comparison detects a subscription that omits steps", (t) => {
 });
 
 for (const first of [1, 11]) {
-  test(`subscriptions do not change the recordings of DynamoDB's fuzz seeds ${first} to ${first + 9}`, (t) => {
+  test(`subscriptions do not change the recordings of DynamoDB's fuzz seeds ${first} to ${first + 9} [slow]`, (t) => {
     const scenario = fuzzScenario("dynamodb", fuzzGenerators.get("dynamodb")!);
     for (let seed = first; seed < first + 10; seed += 1)
       t.deepEqual(listDifferences(scenario, seed, recorded), [], `seed ${seed}`);
   });
 }
 
-test("subscriptions do not change the findings for any injected bug of DynamoDB", (t) => {
+test("subscriptions do not change the findings for any injected bug of DynamoDB [slow]", (t) => {
   const rows = new Map([...storedCatches("hunts.tsv"), ...storedCatches("fleet-hunts.tsv")]);
   for (const bug of bugCatalog) {
     const seed = rows.get(bug.name)!.catches.indexOf("1") + 1;
@@ -81,13 +81,13 @@ const otherDatabases = [
 ] as const;
 
 for (const [name, bugs] of otherDatabases) {
-  test(`subscriptions do not change the recordings of ${name}'s fuzz seeds`, (t) => {
+  test(`subscriptions do not change the recordings of ${name}'s fuzz seeds [slow]`, (t) => {
     const scenario = fuzzScenario(name, fuzzGenerators.get(name)!);
     for (let seed = 1; seed <= 8; seed += 1)
       t.deepEqual(listDifferences(scenario, seed, recorded), [], `seed ${seed}`);
   });
 
-  test(`subscriptions do not change the findings for any injected bug of ${name}`, (t) => {
+  test(`subscriptions do not change the findings for any injected bug of ${name} [slow]`, (t) => {
     for (const bug of bugs) {
       const scenario = buildReproduction(bug, true);
       const run = () => createIndependentRunner(scenario, bug.caughtBy.name);
@@ -98,7 +98,7 @@ for (const [name, bugs] of otherDatabases) {
   });
 }
 
-test("subscriptions do not change the findings if each step creates a new state object", (t) => {
+test("subscriptions do not change the findings if each step creates a new state object [slow]", (t) => {
   for (const bugs of [dynamoBugs, mongodbBugs])
     t.deepEqual(listDifferences(buildReproduction(bugs[0], false), 1, { mode: "check" }), []);
 });

@@ -63,18 +63,21 @@ async function listChanges(experiment: Experiment): Promise<string[]> {
 }
 
 for (const system of Object.keys(faultLengths) as Experiment["system"][]) {
-  test.serial(`${system}: a fault has the same effect at 1 s as at 60 s`, async (t) => {
+  test.serial(`${system}: a fault has the same effect at 1 s as at 60 s [slow]`, async (t) => {
     for (const fault of ["crash", "kill", "restart"])
       t.deepEqual(await listChanges({ system, fault }), [], fault);
   });
 }
 
-test.serial("postgres: writing the first /sync key does not make the lock new", async (t) => {
-  const settings = { replicationMode: "on" };
-  t.deepEqual(await listChanges({ system: "postgres", fault: "crash", settings }), []);
-});
+test.serial(
+  "postgres: writing the first /sync key does not make the lock new [slow]",
+  async (t) => {
+    const settings = { replicationMode: "on" };
+    t.deepEqual(await listChanges({ system: "postgres", fault: "crash", settings }), []);
+  },
+);
 
-test.serial("the comparison detects the cold starts of release 0.7.0", async (t) => {
+test.serial("the comparison detects the cold starts of release 0.7.0 [slow]", async (t) => {
   for (const system of ["postgres", "cassandra:ALL"] as const)
     t.notDeepEqual(
       await listChanges({ system, fault: "crash", modelVersion: "0.7.0" }),

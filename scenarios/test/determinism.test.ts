@@ -47,7 +47,7 @@ const fingerprint = (scenario: Scenario, seed: number, mode: "fast" | "check"): 
   );
 
 for (const scenario of all) {
-  test(`${scenario.name} produces a byte-identical run twice in one process`, (t) => {
+  test(`${scenario.name} produces a byte-identical run twice in one process [slow]`, (t) => {
     const first = fingerprint(shorter(scenario), 5, "fast");
     t.is(fingerprint(shorter(scenario), 5, "fast"), first);
     t.not(fingerprint(shorter(scenario), 6, "fast"), first);
@@ -55,7 +55,7 @@ for (const scenario of all) {
 }
 
 for (const scenario of [leaderCrash, anyWeather, wipedReplica, rollingDeployment]) {
-  test(`${scenario.name} produces the same run in check mode and fast mode`, (t) => {
+  test(`${scenario.name} produces the same run in check mode and fast mode [slow]`, (t) => {
     const less: Scenario = {
       ...shorter(scenario),
       cases: scenario.cases.slice(0, 1),
@@ -64,7 +64,7 @@ for (const scenario of [leaderCrash, anyWeather, wipedReplica, rollingDeployment
   });
 }
 
-test("leader-crash produces the same run in another process", (t) => {
+test("leader-crash produces the same run in another process [slow]", (t) => {
   const code = `
     import { runScenario } from "./scenarios/engine/run.ts";
     import scenario from "./scenarios/catalog/generated/leader-crash.generated.ts";

@@ -89,7 +89,7 @@ const topics: readonly (readonly [Scenario, Claims])[] = [
 ];
 
 for (const [topic, listClaims] of topics)
-  test(`every listed combination of ${topic.name} holds on three seeds with a true answer`, async (t) => {
+  test(`every listed combination of ${topic.name} holds on three seeds with a true answer [slow]`, async (t) => {
     const controls = topic.file!.controls!;
     const vary = controls.map(({ name, choices }) => [name, choices.map(({ word }) => word)]);
     for (const { values } of listVariants(Object.fromEntries(vary))) {

@@ -11,7 +11,7 @@ import { validate } from "./validate.ts";
 const sampleDivisor = 5;
 
 for (const table of validationTables) {
-  test(`${table.name}: a fifth of the samples comes close to every published value`, (t) => {
+  test(`${table.name}: a fifth of the samples comes close to every published value [slow]`, (t) => {
     const rows = expandRows(table).map((row) => ({
       ...row,
       samples: Math.ceil(row.samples / sampleDivisor),

@@ -102,7 +102,7 @@ test("what real servers cannot apply is rejected by name", async (t) => {
     await t.throwsAsync(plan(changes), { instanceOf: RangeError, message });
 });
 
-test("real servers can apply every generated file", async (t) => {
+test("real servers can apply every generated file [slow]", async (t) => {
   const systems = new Set();
   for (let seed = 1; seed <= 60; seed++) systems.add((await plan(generateServerFile(seed))).system);
   t.deepEqual([...systems].sort(), ["mongodb", "postgres"]);

@@ -20,7 +20,7 @@ function reads(sockets: string) {
   };
 }
 
-test("a client with fewer connections than concurrent requests queues them, and all are served", (t) => {
+test("a client with fewer connections than concurrent requests queues them, and all are served [slow]", (t) => {
   const [few, enough, any] = [reads("3"), reads("50"), reads("0")];
   t.is(few.served, 1);
   t.true(few.waited > 500, `${few.waited} waited`);

@@ -29,7 +29,7 @@ test("a crash during the fault keeps exactly the flushed records", (t) => {
   }
 });
 
-test("without the fault, or after it, some crashes keep unflushed records", (t) => {
+test("without the fault, or after it, some crashes keep unflushed records [slow]", (t) => {
   const over = lostUnsyncedWrites({ machine, from: us(101_500), until: us(201_500) });
   for (const schedule of [[crashed], [over, crashed]]) {
     const more = seeds.filter((seed) => {

@@ -9,7 +9,7 @@ import { slowLink } from "./slow-link.ts";
 const harmless = slowLink({ delay: us(100), jitter: us(0), from: ms(0), until: seconds(1) });
 
 for (const usesTcp of [false, true]) {
-  test(`every dropped or late ${usesTcp ? "segment" : "datagram"} names the fault that affected it`, (t) => {
+  test(`every dropped or late ${usesTcp ? "segment" : "datagram"} names the fault that affected it [check]`, (t) => {
     for (const spec of everyKind) {
       const { messages } = runPingCluster([harmless, spec], { usesTcp, until: ms(800) });
       const names = messages

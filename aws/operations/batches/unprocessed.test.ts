@@ -82,7 +82,7 @@ test("a batch fails as a whole if the outcome of one write is unknown", async (t
   }
 });
 
-test("BatchGetItem returns 52 of 100 items of 300 KB", async (t) => {
+test("BatchGetItem returns 52 of 100 items of 300 KB [slow]", async (t) => {
   const { region, ask } = await withTable();
   await region.wait(60_000);
   region.listPartitionRanges = () => evenRanges(1_000);

@@ -43,7 +43,7 @@ test("a client request token identifies exactly one transaction", async (t) => {
   );
 });
 
-test("the 4 MB limit counts the values of updates and conditions, but not stored items", async (t) => {
+test("the 4 MB limit counts the values of updates and conditions, but not stored items [slow]", async (t) => {
   const ask = await askOrders();
   const ExpressionAttributeValues = { ":v": { S: "x".repeat(390 * 1024) } };
   const send = (count: number, kind: string, fields: object) =>

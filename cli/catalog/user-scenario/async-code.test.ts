@@ -24,7 +24,7 @@ function createProject(t: ExecutionContext, files: Readonly<Record<string, strin
   return { directory, cli: createTestCli(t).with({ directory }) };
 }
 
-test("the page's commands find the bugs of the register and of liferaft", async (t) => {
+test("the page's commands find the bugs of the register and of liferaft [slow]", async (t) => {
   const { directory, cli } = createProject(t);
   for (const name of ["liferaft.mjs", "liferaft-node.cjs"])
     copyFileSync(new URL(`example/${name}`, docs), join(directory, name));
@@ -39,12 +39,12 @@ const readGossipFiles = () =>
     ]),
   );
 
-test("the example's convergence check fails only for nodes that never communicate", async (t) => {
+test("the example's convergence check fails only for nodes that never communicate [slow]", async (t) => {
   const { cli } = createProject(t, readGossipFiles());
   t.is(await runExamples(t, cli, convergence, 0), 2);
 });
 
-test("replicasConverge tells the author of a protocol that it is DynamoDB's", async (t) => {
+test("replicasConverge tells the author of a protocol that it is DynamoDB's [slow]", async (t) => {
   const files = readGossipFiles();
   files["gossip.mjs"] = `import { replicasConverge } from "quorate";
     ${files["gossip.mjs"]!.replace("property: nodesConverge", "property: replicasConverge")}`;
@@ -62,7 +62,7 @@ test("every claim about liferaft discloses the crash that its adapter suppresses
   }
 });
 
-test("a program's run has a report that replays as identical", async (t) => {
+test("a program's run has a report that replays as identical [slow]", async (t) => {
   const { cli } = createProject(t);
   const run = await cli.type("run", "./register.mjs", "--seed", "2", "--check", "--out", "out");
   t.is(run.code, 0, run.err);
@@ -70,7 +70,7 @@ test("a program's run has a report that replays as identical", async (t) => {
   t.regex(replay.out, /identical/);
 });
 
-test("the trace of a shrunk file ends with the console output of the failing step", async (t) => {
+test("the trace of a shrunk file ends with the console output of the failing step [slow]", async (t) => {
   const failing = `export default () => ({
     onRequest({ kind }) { console.log("got", kind); return kind === "put" ? null.x : { value: undefined }; },
   });`;
@@ -139,7 +139,7 @@ for (const [source, schedule] of [
   ["a real timer", "setTimeout(late, 300)"],
   ["a promise", "Promise.resolve().then(late)"],
 ]) {
-  test(`a role that uses its effects from ${source} gets 254 and no verdict`, (t) => {
+  test(`a role that uses its effects from ${source} gets 254 and no verdict [slow]`, (t) => {
     const handle = `handle(state, event, effects) { const late = () => effects.mark("late"); ${schedule}; }`;
     const { directory } = createProject(t, { "late.mjs": toRole(handle) });
     for (const line of ["run ./late.mjs --no-report", "sweep ./late.mjs --seeds 1..2 --jobs 2"]) {
@@ -156,7 +156,7 @@ for (const [source, schedule] of [
 }
 
 for (const name of ["follower", "silent"])
-  test(`a run of 0.4.0 keeps its clients and the timing of setImmediate: ${name}`, async (t) => {
+  test(`a run of 0.4.0 keeps its clients and the timing of setImmediate: ${name} [slow]`, async (t) => {
     const { directory } = consumer(t);
     cpSync(new URL("../../test/released/0.4.0/programs", import.meta.url), directory, {
       recursive: true,

@@ -12,7 +12,7 @@ for (const words of [
   "shrink --bug ack-before-quorum",
   "plan",
 ]) {
-  test(`${words} uses a scenario file's seed`, async (t) => {
+  test(`${words} uses a scenario file's seed [check]`, async (t) => {
     const { directory } = consumer(t);
     writeFileSync(join(directory, "mine.yaml"), text);
     const [command, ...flags] = words.split(" ");

@@ -82,7 +82,7 @@ faults: [{at: 500ms, isolate: leader, for: 100ms}, {at: 0, clock-offset: clients
 topology: {replicationFactor: 3}
 duration: 1s`;
 
-test("a note is printed once, and only for the systems that run", async (t) => {
+test("a note is printed once, and only for the systems that run [slow]", async (t) => {
   const { type } = withFile(t, "a.yaml", partitioned);
   const run = (line: string) => type(...`${line} --seed 1 --no-report`.split(" "));
   const { err, out } = await run("run a.yaml");
@@ -115,7 +115,7 @@ test("new points editors at a schema that exists", async (t) => {
   );
 });
 
-test("the files that new writes pass as they are, and are the same scenario", async (t) => {
+test("the files that new writes pass as they are, and are the same scenario [slow]", async (t) => {
   const { type } = createTestCli(t);
   const results = [];
   for (const name of ["mine.yaml", "mine.json"]) {
@@ -136,7 +136,7 @@ seeds: 2
 expect: {holds: acknowledged-writes-survive}
 `;
 
-test("run, replay, trace, compare, sweep and shrink accept a file", async (t) => {
+test("run, replay, trace, compare, sweep and shrink accept a file [slow]", async (t) => {
   const { type } = withFile(t, "mine.yaml", losesWrites);
   t.is((await type("run", "mine.yaml", "--seed", "1", "--out", "stored")).code, 1);
   t.regex((await type("replay", "stored", "--quiet")).out, /^identical/);

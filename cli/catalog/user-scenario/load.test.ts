@@ -6,7 +6,7 @@ import test, { type ExecutionContext } from "ava";
 import { consumer } from "../../../scenarios/engine/testing/consumer.test-helper.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 
-test("the scenario in the manual runs unchanged", async (t) => {
+test("the scenario in the manual runs unchanged [slow]", async (t) => {
   const page = readFileSync(new URL("../../../docs/scenario-files.md", import.meta.url), "utf8");
   const [, code = ""] = /^```js\n([\s\S]*?)^```$/m.exec(page) ?? [];
   const { type } = createProject(t, { "mine.mjs": code });
@@ -34,7 +34,7 @@ function createProject(t: ExecutionContext, files: Readonly<Record<string, strin
   return createTestCli(t).with({ directory });
 }
 
-test("a scenario file runs, is stored, and can be replayed with the printed command", async (t) => {
+test("a scenario file runs, is stored, and can be replayed with the printed command [slow]", async (t) => {
   const { type, directory } = createProject(t, { "mine.mjs": mine, "mine.ts": mine });
   const run = await type("run", "./mine.mjs", "--seed", "1");
   t.is(run.code, 0, run.err);
@@ -45,7 +45,7 @@ test("a scenario file runs, is stored, and can be replayed with the printed comm
   t.is((await type("./mine.ts", "--quiet", "--no-report")).code, 0);
 });
 
-test("sweep workers load a scenario file, and a failure is shrunk", async (t) => {
+test("sweep workers load a scenario file, and a failure is shrunk [slow]", async (t) => {
   const { type, directory } = createProject(t, { "mine.mjs": mine });
   const flags = ["--bug", "ack-before-quorum"];
   const swept = await type("sweep", "./mine.mjs", "--seeds", "1..2", "--jobs", "2", ...flags);

@@ -35,7 +35,7 @@ function createProject(t: ExecutionContext, code: string) {
 }
 
 for (const [kind, code] of Object.entries(files)) {
-  test(`run and sweep repeat the runs of fuzz for ${kind}`, async (t) => {
+  test(`run and sweep repeat the runs of fuzz for ${kind} [slow]`, async (t) => {
     const { directory, type } = createProject(t, code);
     const fingerprints = [];
     for (const command of ["fuzz", "sweep"]) {
@@ -52,7 +52,7 @@ for (const [kind, code] of Object.entries(files)) {
     t.is(new Set(fingerprints).size, 1);
   });
 
-  test(`every command takes --set with ${kind}`, async (t) => {
+  test(`every command takes --set with ${kind} [slow]`, async (t) => {
     const { type } = createProject(t, code);
     const found = await type("fuzz ./store.mjs --set forgets=1 --jobs 1 --no-shrink --json");
     const { replay } = JSON.parse(found.out).groups[0].shortest;

@@ -15,7 +15,7 @@ function lab(t: ExecutionContext) {
   return { directory, run, at: createTestCli(t).with({ directory }) };
 }
 
-test("the manual's protocol loses a write, and passes the conformance tests once fixed", async (t) => {
+test("the manual's protocol loses a write, and passes the conformance tests once fixed [slow]", async (t) => {
   const { directory, run, at } = lab(t);
   const { page, files } = readProtocolGuide();
   for (const [name, code] of Object.entries(files)) writeFileSync(join(directory, name), code);
@@ -25,7 +25,7 @@ test("the manual's protocol loses a write, and passes the conformance tests once
   t.regex(printed, /# pass 1\n/);
 });
 
-test("a new protocol runs, passes the conformance tests, and is never overwritten", async (t) => {
+test("a new protocol runs, passes the conformance tests, and is never overwritten [slow]", async (t) => {
   const { directory, run, at } = lab(t);
   const file = join(directory, "mine.mjs");
   t.is((await at.type("new", "protocol", "mine.mjs")).code, 0);
@@ -42,7 +42,7 @@ test("a new protocol runs, passes the conformance tests, and is never overwritte
   t.is(readFileSync(file, "utf8"), "// my work\n");
 });
 
-test("a protocol that responds too early is reported", async (t) => {
+test("a protocol that responds too early is reported [slow]", async (t) => {
   const { directory, run, at } = lab(t);
   await at.type("new", "protocol", "mine.mjs");
   const file = join(directory, "mine.mjs");

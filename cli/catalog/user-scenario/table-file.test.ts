@@ -106,7 +106,7 @@ test("the drawn options include every flag that acts within a second", (t) => {
   );
 });
 
-test("a file and the equivalent flags give the same fingerprint", async (t) => {
+test("a file and the equivalent flags give the same fingerprint [slow]", async (t) => {
   const { write, run } = setUp(t);
   const draws = fc.sample(fc.tuple(...groups.map((group) => fc.constantFrom(...group))), {
     seed: 37,
@@ -138,7 +138,7 @@ test("a file and the equivalent flags give the same fingerprint", async (t) => {
   t.true(fingerprints.size > 25);
 });
 
-test("an inline table, a capacity change and a fault match their flags", async (t) => {
+test("an inline table, a capacity change and a fault match their flags [slow]", async (t) => {
   const { write, run } = setUp(t);
   write("faults.json", '[{"at": "1s", "crash": "index-leader", "for": "1s"}]');
   write(
@@ -163,7 +163,7 @@ faults: [{at: 1s, crash: index-leader, for: 1s}, {at: 2s, update-table: {wcu: 50
   t.is(await run("sub/a.yaml"), await run("my-table", ...flags));
 });
 
-test("a table file is relative to the scenario file, and is read again when it changes", async (t) => {
+test("a table file is relative to the scenario file, and is read again when it changes [slow]", async (t) => {
   const { cli, write, run } = setUp(t);
   write(
     "a.yaml",

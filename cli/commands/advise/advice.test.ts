@@ -11,7 +11,7 @@ const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
 
 const load = ["--seed", "1", "--wcu", "5", "--rate", "30/s", "--writes", "1", "--length", "6s"];
 
-test("each fix is tried on the same workload, and its command reproduces the trial", async (t) => {
+test("each fix is tried on the same workload, and its command reproduces the trial [slow]", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
   const { code, out } = await type("advise", ...load, "--json");
   t.is(code, 0);
@@ -26,7 +26,7 @@ test("each fix is tried on the same workload, and its command reproduces the tri
   t.like(again, { throttledShare: 0, monthlyCost: onDemand.month });
 });
 
-test("advice is available at the end of a run and for a stored run", async (t) => {
+test("advice is available at the end of a run and for a stored run [slow]", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
   const during = await type("run", "my-table", ...load, "--out", "here", "--advise");
   t.regex(during.out, /\npossible fixes\n[\s\S]+--on-demand[\s\S]+\nverdict: holds — /);
@@ -45,7 +45,7 @@ test("a run that advise does not support is rejected with the reason", async (t)
   t.regex(none.err, /nowhere\.csv: no such file or directory/);
 });
 
-test("a metrics file is planned for its own length, with the given target", async (t) => {
+test("a metrics file is planned for its own length, with the given target [slow]", async (t) => {
   const { type, directory } = createTestCli(t).with({ scenarios });
   // 600 million writes, far more than could be converted to requests.
   const Datapoints = Array.from({ length: 600 }, (_, minute) => ({
@@ -77,7 +77,7 @@ test("the page of a plan lists alternatives with their flags", async (t) => {
   t.regex(readFileSync(join(directory, "plan.html"), "utf8"), /On-demand mode[\s\S]+--on-demand/);
 });
 
-test("the headline has the recommendation, the cheapest fit's risk and the deciding default", async (t) => {
+test("the headline has the recommendation, the cheapest fit's risk and the deciding default [slow]", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
   const flags = ["--rate", "11000/s", "--writes", "1", "--warm-wcu", "40000", "--length", "2h"];
   const { answer, notes, warnings } = JSON.parse(
@@ -94,7 +94,7 @@ test("the headline has the recommendation, the cheapest fit's risk and the decid
   t.notRegex(text, /\(--start\)/);
 });
 
-test("a hot key that needs sharding only with more traffic is traced to the default keys", (t) => {
+test("a hot key that needs sharding only with more traffic is traced to the default keys [slow]", (t) => {
   const load = { rate: "9000/s", writes: "1", warmWcu: "40000", length: "2h" };
   const parameters = { scenario: "my-table", seed: 1, mode: "fast", changes: {}, load } as const;
   const { advice } = computeAdvice({ load, skipsLatency: true }, parameters);

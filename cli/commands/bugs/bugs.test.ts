@@ -2,7 +2,7 @@ import test from "ava";
 import { createTestCli } from "../../commands.test-helper.ts";
 import { exitCode } from "../../process/exit-code.ts";
 
-test("a bug is caught in its reproduction scenario and under random faults, and is shrunk", async (t) => {
+test("a bug is caught in its reproduction scenario and under random faults, and is shrunk [slow]", async (t) => {
   const { code, out } = await createTestCli(t).type("bugs", "--bug", "ack-before-quorum", "--json");
   t.is(code, exitCode.holds);
   const document = JSON.parse(out);
@@ -18,7 +18,7 @@ test("a bug is caught in its reproduction scenario and under random faults, and 
   t.true(row.shrunk.operations <= 3 && row.shrunk.faults === 0 && row.shrunk.length < 1_000_000);
 });
 
-test("a bug that is not found within the seed limit is reported as unknown", async (t) => {
+test("a bug that is not found within the seed limit is reported as unknown [slow]", async (t) => {
   const { code, out } = await createTestCli(t).type(
     ...["bugs", "--bug", "ballot-forgotten-in-a-crash", "--seeds", "1", "--no-swarm"],
   );
@@ -27,7 +27,7 @@ test("a bug that is not found within the seed limit is reported as unknown", asy
   t.regex(out, /verdict: unknown — 0 of 1 bug was caught, and no check failed without a bug\.$/m);
 });
 
-test("the table shows the check that caught a bug", async (t) => {
+test("the table shows the check that caught a bug [slow]", async (t) => {
   const words = "bugs --system single-copy --bug reads-from-a-late-copy --no-shrink --no-swarm";
   const { code, out } = await createTestCli(t).type(...words.split(" "));
   t.is(code, exitCode.holds);
@@ -48,7 +48,7 @@ test("an unknown bug is rejected with the nearest name", async (t) => {
   t.is((await createTestCli(t).type("bugs", "--seeds", "0")).code, exitCode.usage);
 });
 
-test("bugs can be selected by system, or by name within a system", async (t) => {
+test("bugs can be selected by system, or by name within a system [slow]", async (t) => {
   const { type } = createTestCli(t);
   const { code, out } = await type("bugs", "--system", "single-copy", "--no-shrink", "--json");
   t.is(code, exitCode.holds);

@@ -51,7 +51,7 @@ report: out/report.html
 replay: npx quorate compare cp-vs-ap --seed 1
 `;
 
-test("at 80 columns, cp-vs-ap has one line per database, and its page has the same groups", async (t) => {
+test("at 80 columns, cp-vs-ap has one line per database, and its page has the same groups [slow]", async (t) => {
   const { out, directory } = await compare(t, "cp-vs-ap --out out");
   t.is(out, expected);
   const page = readFileSync(join(directory, "out/report.html"), "utf8");
@@ -60,20 +60,20 @@ test("at 80 columns, cp-vs-ap has one line per database, and its page has the sa
   t.true(page.includes("Of 10 configurations, 4 gave up availability (CP), "));
 });
 
-test("--verbose adds the outages and setups", async (t) => {
+test("--verbose adds the outages and setups [slow]", async (t) => {
   const { text } = await compare(t, "cp-vs-ap --systems dynamodb --verbose --no-report");
   t.regex(text, /not served write outage, .* dynamodb 31\.3 % failed 1\.89 s to 2\.63 s 59\.8 s/);
   t.regex(text, /an on-demand table .* The majority side was zones b and c\./);
 });
 
-test("a qualification of an outage is a note", async (t) => {
+test("a qualification of an outage is a note [slow]", async (t) => {
   const { out, text } = await compare(t, "leader-election --systems cassandra --no-report");
   t.regex(out, /^ {2}cassandra:ONE .* s to [\d.]+ s .*\n {2}cassandra:QUORUM /m);
   t.regex(text, /note cassandra:ONE, cassandra:QUORUM: write outage [^:]+ for some keys/);
   t.regex(text, /note The fault on the leader lasts 60 s instead of 4 s/);
 });
 
-test("--pacelc groups the databases in both runs", async (t) => {
+test("--pacelc groups the databases in both runs [slow]", async (t) => {
   const { text } = await compare(t, "cp-vs-ap --pacelc --systems relational:on");
   t.regex(text, /in a partition .* Gave up availability relational:on 0 %/);
   t.regex(text, /without faults .* Gave up latency relational:on /);

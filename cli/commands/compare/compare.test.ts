@@ -5,7 +5,7 @@ import { createTestCli } from "../../commands.test-helper.ts";
 
 const real = new URL("../../../scenarios/catalog/", import.meta.url);
 
-test("in a network partition, DynamoDB rejects the minority side, Dynamo and Cassandra at ONE diverge, and Cassandra at QUORUM does neither", async (t) => {
+test("in a network partition, DynamoDB rejects the minority side, Dynamo and Cassandra at ONE diverge, and Cassandra at QUORUM does neither [slow]", async (t) => {
   const { code, out, err } = await createTestCli(t)
     .with({ scenarios: real })
     .type(
@@ -69,7 +69,7 @@ test("an unknown system or level is rejected with the nearest name", async (t) =
   }
 });
 
-test("a scenario specific to one database is rejected, and comparable scenarios are listed", async (t) => {
+test("a scenario specific to one database is rejected, and comparable scenarios are listed [slow]", async (t) => {
   const here = createTestCli(t).with({ scenarios: real });
   const { code, err } = await here.type("compare", "hot-partition", "--seed", "7");
   t.is(code, 254);
@@ -82,7 +82,7 @@ test("a scenario specific to one database is rejected, and comparable scenarios 
   t.notRegex(out, /^(hot-partition|dns-outage-of-2025) /m);
 });
 
-test("depending on the system, an index lags its table, is updated with its row, or is unsupported", async (t) => {
+test("depending on the system, an index lags its table, is updated with its row, or is unsupported [slow]", async (t) => {
   const { out } = await createTestCli(t)
     .with({ scenarios: real })
     .type(
@@ -102,7 +102,7 @@ test("depending on the system, an index lags its table, is updated with its row,
   t.false("queryLatencyP50" in dynamo);
 });
 
-test("the output folder contains a report, the same metrics as JSON, and the replay command", async (t) => {
+test("the output folder contains a report, the same metrics as JSON, and the replay command [slow]", async (t) => {
   const here = createTestCli(t).with({ scenarios: real });
   const words = ["compare", "leader-crash", "--systems", "dynamo", "--length", "2s", "--seed", "7"];
   const { out } = await here.type(...words, "--out", "it");
@@ -118,7 +118,7 @@ test("the output folder contains a report, the same metrics as JSON, and the rep
   );
 });
 
-test("several seeds give means with confidence intervals and per-seed differences", async (t) => {
+test("several seeds give means with confidence intervals and per-seed differences [slow]", async (t) => {
   const { out } = await createTestCli(t)
     .with({ scenarios: real })
     .type(
@@ -142,7 +142,7 @@ test("several seeds give means with confidence intervals and per-seed difference
   t.like(systems.dynamodb.results.linearizable, { guaranteed: 3, violated: 0 });
 });
 
-test("--pacelc measures that DynamoDB rejects minority writes and Dynamo accepts them", async (t) => {
+test("--pacelc measures that DynamoDB rejects minority writes and Dynamo accepts them [slow]", async (t) => {
   const { code, out, err } = await createTestCli(t)
     .with({ scenarios: real })
     .type(

@@ -22,7 +22,7 @@ for (const flags of [
   "--seeds 1..2",
   "--seed 1 --pacelc",
 ]) {
-  test(`an unmet expectation fails a comparison with ${flags}`, async (t) => {
+  test(`an unmet expectation fails a comparison with ${flags} [check]`, async (t) => {
     const { code, text } = await compareFile(t, tooSlow, flags);
     t.regex(text, /does not meet the expectation "write p50 at most 1us"/);
     t.notRegex(text, /own guarantees/);

@@ -28,7 +28,7 @@ async function compareAsJson(t: ExecutionContext, words: string, files?: Record<
 const getMinimumShare = (name: string, usual: number) =>
   name.startsWith("mongodb:majority") ? 0.6 : usual;
 
-test("a partition outlasts every failover, so weak levels lose acknowledged writes", async (t) => {
+test("a partition outlasts every failover, so weak levels lose acknowledged writes [slow]", async (t) => {
   const { systems, faults, notes } = await compareAsJson(
     t,
     "minority-cut --systems mongodb,relational",
@@ -59,7 +59,7 @@ test("a partition outlasts every failover, so weak levels lose acknowledged writ
   }
 });
 
-test("the assumed clock error that decides Cassandra's verdict has a control run", async (t) => {
+test("the assumed clock error that decides Cassandra's verdict has a control run [slow]", async (t) => {
   const words = "minority-cut --length 3s --rate 200/s --systems cassandra:QUORUM";
   const { linearizable, staleReads, control } = (await compareAsJson(t, words)).systems[
     "cassandra:QUORUM"
@@ -73,7 +73,7 @@ test("the assumed clock error that decides Cassandra's verdict has a control run
   t.regex(out, /\* assumes clockError=10ms; a control run with 0s does not violate/);
 });
 
-test("a column does not depend on the other columns, and all leaders start in one zone", async (t) => {
+test("a column does not depend on the other columns, and all leaders start in one zone [slow]", async (t) => {
   const words = "a-cut-at-each-level --rate 10/s --systems dynamodb";
   const alone = await compareAsJson(t, words);
   const together = await compareAsJson(t, `${words},mongodb:majority,postgres:on`);
@@ -87,7 +87,7 @@ test("a column does not depend on the other columns, and all leaders start in on
   }
 });
 
-test("a column's level replaces that of the scenario's own case", async (t) => {
+test("a column's level replaces that of the scenario's own case [slow]", async (t) => {
   const { systems } = await compareAsJson(
     t,
     "commits-lost-at-a-standby --rate 30/s --systems relational",
@@ -100,7 +100,7 @@ test("a column's level replaces that of the scenario's own case", async (t) => {
   t.true(systems["relational:local"].acknowledgedRolledBack > 0);
 });
 
-test("a weak level that passes is not violated, and a strong one is guaranteed", async (t) => {
+test("a weak level that passes is not violated, and a strong one is guaranteed [slow]", async (t) => {
   const { out } = await runCompare(
     t,
     "leader-crash --length 1s --rate 20/s --systems postgres:local,postgres:on,mysql:on",
@@ -109,7 +109,7 @@ test("a weak level that passes is not violated, and a strong one is guaranteed",
   t.regex(out, /^mysql:on\n +3 nodes \(a: 1, b: 1, c: 1\); writes at on; settings engine=mysql/m);
 });
 
-test("write and read levels apply separately", async (t) => {
+test("write and read levels apply separately [slow]", async (t) => {
   const { systems } = await compareAsJson(
     t,
     "leader-crash --length 2s --systems cassandra:ALL+ONE,cassandra:ONE,mongodb:w:1+majority,mongodb:majority",
@@ -123,7 +123,7 @@ test("write and read levels apply separately", async (t) => {
   );
 });
 
-test("a level reaches transactions and the later steps of a request", async (t) => {
+test("a level reaches transactions and the later steps of a request [slow]", async (t) => {
   const { systems } = await compareAsJson(
     t,
     "healthy-day --requests transact-put,transact-get --keys 20 --length 1s --rate 100/s --systems dynamodb,dynamo,relational:off,relational:on",
@@ -151,7 +151,7 @@ test("a system without interactive transactions gets dashes and a reason", async
   t.notRegex(out, /realtime/);
 });
 
-test("a replica set has the scenario's three members, so w:3 fails when one is down", async (t) => {
+test("a replica set has the scenario's three members, so w:3 fails when one is down [slow]", async (t) => {
   const { systems } = await compareAsJson(t, "an-arbiter-in-place-of-a-copy --systems mongodb:w:3");
   t.deepEqual(systems["mongodb:w:3"].setup.machines, { a: 1, b: 1, c: 1 });
   t.is(systems["mongodb:w:3"].availabilityDuringFaults, 0);
@@ -170,7 +170,7 @@ test("the user's faults run as written, with a lower bound and a note if they ar
   t.regex(replay, /--faults faults\.json --set mongodb\.electionTimeout=20s .*--duration 8s/);
 });
 
-test("increments that a client resends are counted if they apply twice", async (t) => {
+test("increments that a client resends are counted if they apply twice [slow]", async (t) => {
   const files = { "faults.json": [{ at: "1s", pause: ["follower", "follower-2"], for: "3s" }] };
   const words =
     "leader-crash --faults faults.json --requests add-one --keys 1 --rate 10/s --length 8s --systems";
@@ -185,7 +185,7 @@ test("increments that a client resends are counted if they apply twice", async (
   t.true(retrying.systems["postgres:on"].appliedTwice > 5);
 });
 
-test("a PACELC class does not depend on the other systems", async (t) => {
+test("a PACELC class does not depend on the other systems [slow]", async (t) => {
   const words = "--pacelc --rate 100/s --systems relational:on";
   const { systems } = await compareAsJson(t, words);
   t.like(systems["relational:on"], { givesUpInCut: "availability", givesUpOtherwise: "latency" });
@@ -223,7 +223,7 @@ test("a setting that reaches no column, or contradicts one, is rejected", async 
   }
 });
 
-test("the columns of a scenario file are its systems, each at its own level", async (t) => {
+test("the columns of a scenario file are its systems, each at its own level [slow]", async (t) => {
   const file = {
     systems: ["cassandra:ALL", "cassandra:ONE", "dynamodb"],
     workload: { requests: "transact-put", rate: "20/s" },
@@ -235,7 +235,7 @@ test("the columns of a scenario file are its systems, each at its own level", as
   t.is(systems.dynamodb.lost, 0);
 });
 
-test("an extended comparison keeps its number of requests, and names its rate", async (t) => {
+test("an extended comparison keeps its number of requests, and names its rate [slow]", async (t) => {
   const words = "leader-crash --systems postgres:on";
   const { requests, faults, notes } = await compareAsJson(t, words);
   t.like(faults, [{ from: 5e6, until: 65e6 }]);

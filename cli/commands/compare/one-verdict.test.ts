@@ -31,7 +31,7 @@ const partition = `workload: { rate: 20/s, writes: 50%, keys: 20 }
 faults: [{ at: 2s, partition: [a, [b, c]], for: 30s }]
 duration: 34s`;
 
-test("one file and seed have one CP or AP label in every command", async (t) => {
+test("one file and seed have one CP or AP label in every command [check]", async (t) => {
   const { rows, columns } = await runEverywhere(
     t,
     `systems: [dynamo, cassandra:ONE, cassandra:QUORUM, mongodb:majority+local, postgres]
@@ -47,7 +47,7 @@ topology: { leader: a }\n${partition}`,
   });
 });
 
-test("a crash has the same outage and loss cells in every command", async (t) => {
+test("a crash has the same outage and loss cells in every command [check]", async (t) => {
   const scorecard = await runEverywhere(
     t,
     `systems: [dynamodb, "dynamo:R2W2", "cassandra:QUORUM"]
@@ -60,7 +60,7 @@ duration: 10s`,
   t.deepEqual(readColumn(scorecard, "Lost writes"), ["None", "None", "None seen"]);
 });
 
-test("a run without reads has no CP or AP label in any command", async (t) => {
+test("a run without reads has no CP or AP label in any command [check]", async (t) => {
   const scorecard = await runEverywhere(
     t,
     `systems: [cassandra:ONE, dynamodb]
@@ -73,7 +73,7 @@ expect: { holds: [linearizable] }`,
   t.deepEqual(readColumn(scorecard, "Consistency"), ["No reads", "No reads"]);
 });
 
-test("the scorecard has one outage for each side of a network partition", async (t) => {
+test("the scorecard has one outage for each side of a network partition [check]", async (t) => {
   const scorecard = await runEverywhere(
     t,
     `systems: [mongodb]
@@ -97,7 +97,7 @@ cases:
   t.deepEqual(scorecard.notes, []);
 });
 
-test("the oracle reports a fact, a label and a verdict that differ", async (t) => {
+test("the oracle reports a fact, a label and a verdict that differ [check]", async (t) => {
   const { run } = await runEverywhere(t, `systems: [dynamodb-partition]\n${partition}`);
   const { facts, properties } = run.cases[0]!;
   Object.assign(facts.linearizability!, { verdict: "broken" });
@@ -113,7 +113,7 @@ test("the oracle reports a fact, a label and a verdict that differ", async (t) =
     t.true(kinds.includes(kind), kind);
 });
 
-test("a study shows the label of its runs", async (t) => {
+test("a study shows the label of its runs [check]", async (t) => {
   const { type, directory } = createTestCli(t);
   writeFileSync(
     join(directory, "a.yaml"),
@@ -128,7 +128,7 @@ test("a study shows the label of its runs", async (t) => {
   }
 });
 
-test("a single run and a study name the label and a history that is not linearizable", async (t) => {
+test("a single run and a study name the label and a history that is not linearizable [check]", async (t) => {
   const { type, directory } = createTestCli(t);
   const file = `systems: [mongodb:majority+local]\ntopology: { leader: a }\n${partition}`;
   writeFileSync(join(directory, "a.yaml"), `${file}\nexpect: { maxOutage: 1s }`);
@@ -145,14 +145,14 @@ test("a single run and a study name the label and a history that is not lineariz
   t.regex(await print("compare", "--seed=1"), /verdict: broken/);
 });
 
-test("without a majority, the scorecard names each side by its zone", async (t) => {
+test("without a majority, the scorecard names each side by its zone [check]", async (t) => {
   const text = `systems: [dynamodb-partition]\n${partition.replace("[b, c]", "b, c")}`;
   const scorecard = await runEverywhere(t, text);
   for (const zone of "abc")
     t.regex(readColumn(scorecard, `Write outage in zone ${zone}`)[0]!, /^\d/);
 });
 
-test("a side without a proven outage shows none, although one is possible", async (t) => {
+test("a side without a proven outage shows none, although one is possible [check]", async (t) => {
   const { run } = await runEverywhere(t, `systems: [cassandra:QUORUM]\n${partition}`);
   const majority = run.cases[0]!.facts.sides!.find(({ position }) => position === "majority")!;
   t.true(majority.possibleOutage! >= 250_000);
@@ -161,7 +161,7 @@ test("a side without a proven outage shows none, although one is possible", asyn
   t.deepEqual(scorecard.notes, ["The majority side was zones b and c."]);
 });
 
-test("a partition without a majority is not called too short for a failover", async (t) => {
+test("a partition without a majority is not called too short for a failover [check]", async (t) => {
   const { type, directory } = createTestCli(t);
   for (const [groups, isShort] of [
     ["[b, c]", true],
@@ -186,7 +186,7 @@ test("a study names its only system as the file does", async (t) => {
   );
 });
 
-test("every command shows an anomaly that the isolation level allows", async (t) => {
+test("every command shows an anomaly that the isolation level allows [check]", async (t) => {
   const { run, rows, columns } = await runEverywhere(
     t,
     `systems: [mysql]
@@ -197,7 +197,7 @@ duration: 4s`,
   t.like(rows[0]!.cells[columns.indexOf("Consistency")], { tone: "bad", detail: "not guaranteed" });
 });
 
-test("the conclusion of a comparison states only the problems in its cells", async (t) => {
+test("the conclusion of a comparison states only the problems in its cells [check]", async (t) => {
   const flags = ["--systems", "mongodb:majority", "--seed", "3", "--no-report"];
   const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
   const { out } = await createTestCli(t)

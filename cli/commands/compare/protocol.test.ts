@@ -5,7 +5,7 @@ import { consumer } from "../../../scenarios/engine/testing/consumer.test-helper
 import { createTestCli } from "../../commands.test-helper.ts";
 import { protocolTemplate } from "../new/protocol-template.ts";
 
-test("a protocol is compared with the clients that each seed draws", async (t) => {
+test("a protocol is compared with the clients that each seed draws [slow]", async (t) => {
   const { directory } = consumer(t);
   writeFileSync(join(directory, "store.mjs"), protocolTemplate("store"));
   const { type } = createTestCli(t).with({ directory });

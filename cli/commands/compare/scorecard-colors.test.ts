@@ -21,7 +21,7 @@ const expectedTones = {
 };
 
 for (const { compared: _, ...source } of [networkPartition, leaderCrash]) {
-  test(`the blue cells of ${source.name} do not depend on the seed`, async (t) => {
+  test(`the blue cells of ${source.name} do not depend on the seed [slow]`, async (t) => {
     const scenario = applyScenarioOptions(source, { load: { rate: "15/s" } });
     const contenders = await loadContenders(scenario, Object.keys(expectedTones));
     const exactClocks = contenders.map((each) =>
@@ -54,7 +54,7 @@ test("the default columns include the defaults of DynamoDB and MongoDB", async (
   t.deepEqual(await listNames(["dynamodb"]), ["dynamodb"]);
 });
 
-test("a run does not color Cassandra at QUORUM worse than at ONE", (t) => {
+test("a run does not color Cassandra at QUORUM worse than at ONE [slow]", (t) => {
   const options = { seed: 1, changes: {}, mode: "fast", record: false } as const;
   const { result } = runScenario(cassandraPartition, options).recording;
   const quorum = result.cases[1]!.properties.find(({ name }) => name === "linearizable");

@@ -2,7 +2,7 @@ import { writeFileSync } from "node:fs";
 import test from "ava";
 import { createTestCli } from "../../commands.test-helper.ts";
 
-test("compare gives --sdk to DynamoDB's clients, and names its versions", async (t) => {
+test("compare gives --sdk to DynamoDB's clients, and names its versions [slow]", async (t) => {
   const { type, directory } = createTestCli(t);
   const file = "systems: [dynamodb, dynamo]\nworkload: { rate: 10/s }\nduration: 1s";
   writeFileSync(`${directory}/f.yaml`, file);

@@ -18,7 +18,7 @@ function prepareFile(t: ExecutionContext, text: string) {
 
 const crash = "workload: { rate: 10/s }\nfaults: [{ at: 1s, crash: leader }]\nduration: 5s";
 
-test("the figures of many seeds are those of the single comparisons", async (t) => {
+test("the figures of many seeds are those of the single comparisons [slow]", async (t) => {
   const { compare, directory } = prepareFile(t, `systems: [dynamo, dynamodb-partition]\n${crash}`);
   const outages: number[] = [];
   let difference = 0;
@@ -47,7 +47,7 @@ test("the figures of many seeds are those of the single comparisons", async (t) 
   t.false(existsSync(join(directory, "out/runs.csv")));
 });
 
-test("no length limit removes the unmet expectations of many systems", async (t) => {
+test("no length limit removes the unmet expectations of many systems [slow]", async (t) => {
   const systems = "dynamodb, dynamo, cassandra:ONE, cassandra:ALL, mongodb, postgres, mysql";
   const expect = "expect: { maxOutage: 1us, metrics: { writeLatencyP50: { max: 1us } } }";
   const { compare } = prepareFile(t, `systems: [${systems}]\n${crash}\n${expect}`);
@@ -84,7 +84,7 @@ test("a comparison does not overwrite another program's runs.csv", async (t) => 
   t.regex(err, /contains runs\.csv/);
 });
 
-test("a killed comparison resumes with the same results", async (t) => {
+test("a killed comparison resumes with the same results [slow]", async (t) => {
   t.timeout(120_000);
   const { compare, directory } = prepareFile(
     t,
@@ -107,7 +107,7 @@ test("a killed comparison resumes with the same results", async (t) => {
   t.deepEqual(readJournals(), []);
 });
 
-test("many seeds of a network partition are grouped by what each database gave up", async (t) => {
+test("many seeds of a network partition are grouped by what each database gave up [slow]", async (t) => {
   const { compare } = prepareFile(
     t,
     `systems: [dynamo:R1W1, dynamodb:strong]

@@ -4,7 +4,7 @@ import { compare } from "../../../scenarios/comparison/compare.ts";
 import { loadContenders } from "../../../scenarios/comparison/contenders.ts";
 import { parseScenario } from "../../../scenarios/scenario-file/scenario-file.ts";
 
-test("the end of a short network partition shows which database gives up availability", async (t) => {
+test("the end of a short network partition shows which database gives up availability [slow]", async (t) => {
   const scenario = await parseScenario(`systems: [dynamodb]
 workload: { rate: 100/s, writes: 50%, reads: strong, keys: 10 }
 faults: [{ at: 1s, isolate: leader-zone, for: 3s }]

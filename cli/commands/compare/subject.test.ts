@@ -22,7 +22,7 @@ async function runAsJson(t: ExecutionContext, line: string) {
   return JSON.parse(out);
 }
 
-test("an arbiter stops majority writes for as long as in the scenario's own run", async (t) => {
+test("an arbiter stops majority writes for as long as in the scenario's own run [slow]", async (t) => {
   const { systems, question, notes } = await runAsJson(
     t,
     "compare mongodb-arbiter --systems mongodb:majority,cassandra:QUORUM",
@@ -34,7 +34,7 @@ test("an arbiter stops majority writes for as long as in the scenario's own run"
   t.is(Math.round(cases[0].measures.longestOutage.value / 1_000), 20);
 });
 
-test("promoting a lagging standby loses the writes that the scenario's own run loses", async (t) => {
+test("promoting a lagging standby loses the writes that the scenario's own run loses [slow]", async (t) => {
   const { systems, extendedBy, notes } = await runAsJson(
     t,
     "compare lagging-standby-failover --systems postgres:local",
@@ -47,7 +47,7 @@ test("promoting a lagging standby loses the writes that the scenario's own run l
   t.regex(notes[0], /^only postgresql has/);
 });
 
-test("every scenario about one database's setup keeps that setup for its database", async (t) => {
+test("every scenario about one database's setup keeps that setup for its database [slow]", async (t) => {
   const own = (await loadAllScenarios({ scenarios })).filter(
     (each) => explainNotComparable(each) === undefined && hasOwnSetup(each),
   );

@@ -17,7 +17,7 @@ async function runAsJson(t: ExecutionContext, line: string, file?: object) {
 
 const hotKey = "--rate 100/s --writes 1 --item-bytes 30KB --keys 1 --length 8s";
 
-test("dynamodb throttles a hot key, which is no outage, and dynamodb-partition does not", async (t) => {
+test("dynamodb throttles a hot key, which is no outage, and dynamodb-partition does not [slow]", async (t) => {
   const { systems } = await runAsJson(
     t,
     `compare healthy-day ${hotKey} --systems dynamodb,dynamodb-partition`,
@@ -31,7 +31,7 @@ test("dynamodb throttles a hot key, which is no outage, and dynamodb-partition d
   t.true(cases[0].measures.requestsThrottled.value > 300);
 });
 
-test("throttled requests do not lower the availability during a fault", async (t) => {
+test("throttled requests do not lower the availability during a fault [slow]", async (t) => {
   const { systems, question } = await runAsJson(t, "compare f.json", {
     question: "Is it throttled?",
     systems: ["dynamodb"],
@@ -44,7 +44,7 @@ test("throttled requests do not lower the availability during a fault", async (t
   t.true(systems.dynamodb.availabilityDuringFaults > 0.95);
 });
 
-test("an implicit table has enough partitions for a large workload", async (t) => {
+test("an implicit table has enough partitions for a large workload [slow]", async (t) => {
   const line = "compare healthy-day --rate 100/s --writes 1 --item-bytes 30KB --keys 1000";
   const { systems } = await runAsJson(t, `${line} --length 5s --systems dynamodb`);
   t.true(systems.dynamodb.leadership.first.length > 2);
@@ -60,7 +60,7 @@ const regions = {
 };
 
 for (const listed of ["dynamodb", "cassandra"]) {
-  test(`Regions make a global table and data centers, in a file that lists ${listed}`, async (t) => {
+  test(`Regions make a global table and data centers, in a file that lists ${listed} [slow]`, async (t) => {
     const { systems, question } = await runAsJson(
       t,
       "compare f.json --systems dynamodb,cassandra:QUORUM",
@@ -85,7 +85,7 @@ const indexed = {
   duration: "3s",
 };
 
-test("a database gets a table's index, and a dash with a reason for what it lacks", async (t) => {
+test("a database gets a table's index, and a dash with a reason for what it lacks [slow]", async (t) => {
   const listed = ["cassandra:QUORUM", "dynamodb", "dynamo"];
   const all = `--systems ${listed.join()}`;
   for (const [flags, systems] of [
@@ -107,7 +107,7 @@ test("a database gets a table's index, and a dash with a reason for what it lack
   }
 });
 
-test("comparisons and studies say that a lag is assumed, and name its settings", async (t) => {
+test("comparisons and studies say that a lag is assumed, and name its settings [slow]", async (t) => {
   const workload = { ...indexed.workload, rate: "40/s", attributes: { state: 3 } };
   for (const [file, subject, setting] of [
     [{ ...indexed, workload }, "GSI", "lagProfile"],
@@ -131,7 +131,7 @@ test("comparisons and studies say that a lag is assumed, and name its settings",
   }
 });
 
-test("a study of the GSI's delay shows its median, and calls a missed target assumed", async (t) => {
+test("a study of the GSI's delay shows its median, and calls a missed target assumed [slow]", async (t) => {
   const cli = createTestCli(t);
   const study = (file: object, vary: string) => {
     writeFileSync(join(cli.directory, "f.json"), JSON.stringify({ systems: "dynamodb", ...file }));
@@ -167,7 +167,7 @@ test("a database that has no target for a fault gets a dash", async (t) => {
   t.regex(systems.dynamo.notComparable, /^a fault does not apply to it: .*lock-servers/);
 });
 
-test("my-table compares the user's table, from flags or from a file", async (t) => {
+test("my-table compares the user's table, from flags or from a file [slow]", async (t) => {
   const line = "compare my-table --length 3s --writes 1 --systems dynamodb,postgres:on";
   const TableName = "Orders";
   const table = {
@@ -224,7 +224,7 @@ test("a stale read is explained in the terms of each database", async (t) => {
   t.is(postgres.results.linearizable.result, "guaranteed");
 });
 
-test("an entry of --faults that affects nothing gets a note", async (t) => {
+test("an entry of --faults that affects nothing gets a note [slow]", async (t) => {
   const cli = createTestCli(t).with({ scenarios });
   writeFileSync(join(cli.directory, "f.json"), '[{"at":"1s","clock-jump":"clients-a","by":"1s"}]');
   const line = "compare healthy-day --length 2s --faults f.json --seed 1 --no-report --systems";

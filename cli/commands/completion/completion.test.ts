@@ -21,7 +21,7 @@ test("bash completes commands, scenarios and the options of a command [needs bas
   t.deepEqual(complete("quorate", "all-well", "--see"), ["--seed", "--seeds"]);
 });
 
-test("zsh and fish complete the same words, and other shells are rejected", async (t) => {
+test("zsh and fish complete the same words, and other shells are rejected [slow]", async (t) => {
   const { type } = createTestCli(t);
   t.regex((await type("completion", "zsh")).out, /bashcompinit\n_quorate\(\) \{\n/);
   const fish = (await type("completion", "fish")).out;

@@ -23,11 +23,11 @@ function createProject(t: ExecutionContext, before = "", after = "") {
   return { place, explore };
 }
 
-test("the manual's examples of model checking print what the page shows", async (t) => {
+test("the manual's examples of model checking print what the page shows [slow]", async (t) => {
   t.is(await runExamples(t, createProject(t).place, page, 0), 4);
 });
 
-test("the default bounds find a missing write-back, and one delay does not", async (t) => {
+test("the default bounds find a missing write-back, and one delay does not [slow]", async (t) => {
   const { explore } = createProject(t);
   const { code, out } = await explore("--no-color");
   t.is(code, 1);
@@ -36,7 +36,7 @@ test("the default bounds find a missing write-back, and one delay does not", asy
   t.is((await explore("--delays 1")).code, 0);
 });
 
-test("a large delay bound reaches the same replica states as no bound", async (t) => {
+test("a large delay bound reaches the same replica states as no bound [slow]", async (t) => {
   const { explore } = createProject(t);
   const countStates = async (delays: string): Promise<number> =>
     JSON.parse((await explore(`--machines 2 --operations 2 --json --delays ${delays}`)).out)

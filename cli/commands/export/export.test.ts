@@ -15,7 +15,7 @@ async function createCliWithRun(
   return at;
 }
 
-test("an exported history gets the same verdict as the original", async (t) => {
+test("an exported history gets the same verdict as the original [slow]", async (t) => {
   const { type } = await createCliWithRun(t, "leader-crash");
   for (const [format, model] of [
     ["jepsen-edn", "cas-register"],
@@ -32,7 +32,7 @@ test("an exported history gets the same verdict as the original", async (t) => {
   }
 });
 
-test("an invalid history stays invalid in every format", async (t) => {
+test("an invalid history stays invalid in every format [slow]", async (t) => {
   const { type } = await createCliWithRun(t, "strong-reads-through-failover");
   const checked = await type("check", "kept", "--json");
   t.is(checked.code, 1);
@@ -49,14 +49,14 @@ test("an invalid history stays invalid in every format", async (t) => {
   t.deepEqual(new Set(cases.map(({ verdict }) => verdict)), new Set(["holds", "broken"]));
 });
 
-test("conditions are exported as compare-and-set, and omitted items are counted", async (t) => {
+test("conditions are exported as compare-and-set, and omitted items are counted [slow]", async (t) => {
   const { type } = await createCliWithRun(t, "conditional-writes");
   const { out, err } = await type("export", "kept", "--to", "jepsen-edn");
   t.regex(out, /:f :cas, :value \["[^"]+" \[\d+ \d+\]\]/);
   t.regex(err, /^has \d+ operations of dynamodb/);
 });
 
-test("ShiViz vector clocks count a role's own events and include the events that precede a message", async (t) => {
+test("ShiViz vector clocks count a role's own events and include the events that precede a message [slow]", async (t) => {
   const { type, directory } = await createCliWithRun(t, "leader-crash");
   const bounds = ["--from", "1s", "--until", "1100ms"];
   const { code } = await type("export", "kept", "--to", "shiviz", "--out", "log", ...bounds);

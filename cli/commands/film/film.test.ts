@@ -26,7 +26,7 @@ test("an unknown case is rejected, and no file is written", async (t) => {
   t.deepEqual(readdirSync(directory), []);
 });
 
-test("--incident chooses the outage to animate, and rejects an unknown one", async (t) => {
+test("--incident chooses the outage to animate, and rejects an unknown one [slow]", async (t) => {
   const { type, directory } = createTestCli(t);
   const faults = "[{ at: 1s, crash: leader, for: 3s }, { at: 7s, crash: leader }]";
   writeFileSync(
@@ -49,7 +49,7 @@ test("--incident chooses the outage to animate, and rejects an unknown one", asy
   t.regex(err, /unknown incident "outage2" .* did you mean outage-2/);
 });
 
-test("a report gives the command for an incident that it does not animate", async (t) => {
+test("a report gives the command for an incident that it does not animate [slow]", async (t) => {
   const { type, directory } = createTestCli(t);
   const faults = [1, 6, 11, 16].map((second) => `{ at: ${second}s, crash: leader, for: 3s }`);
   writeFileSync(
@@ -61,7 +61,7 @@ test("a report gives the command for an incident that it does not animate", asyn
   t.deepEqual(report.match(/(?<=film report\.html --incident )[\w-]+/g), ["outage-2"]);
 });
 
-test("film defaults to the headline's case, and --case accepts a label", async (t) => {
+test("film defaults to the headline's case, and --case accepts a label [slow]", async (t) => {
   const { type, directory } = createTestCli(t);
   const file =
     "systems: [dynamo:R1W1, postgres:local]\nworkload: { rate: 15/s, writes: 100% }\nfaults: [{ at: 1s, isolate: b, for: 3s }]\nduration: 5s";
@@ -113,7 +113,7 @@ duration: 8s`,
     /\n1 {2}capacity change: .* 1 WCU\..*\n(.*\n)*\d {2}write throttled/,
   ],
 ] as const) {
-  test(`an animation shows ${name}`, async (t) => {
+  test(`an animation shows ${name} [slow]`, async (t) => {
     const { type, directory } = createTestCli(t);
     writeFileSync(join(directory, "a.yaml"), text);
     t.regex((await type("film", "a.yaml", "--seed", "1")).out, expected);

@@ -15,7 +15,7 @@ function project(t: ExecutionContext, code: string) {
 
 const fuzzStore = ["fuzz", "./store.mjs", "--jobs", "1"];
 
-test("a correct protocol passes, and the output states the evidence", async (t) => {
+test("a correct protocol passes, and the output states the evidence [slow]", async (t) => {
   const { type, directory } = project(t, starter);
   const { code, out } = await type(...fuzzStore, "--seeds", "1..12", "--out", "out");
   t.is(code, 0, out);
@@ -24,7 +24,7 @@ test("a correct protocol passes, and the output states the evidence", async (t) 
   t.regex(readFileSync(join(directory, "out/sweep.html"), "utf8"), /injected, in 12 of 12 runs/);
 });
 
-test("a timed search stops at the first failure, which can be rerun and replayed", async (t) => {
+test("a timed search stops at the first failure, which can be rerun and replayed [slow]", async (t) => {
   const { type } = project(t, starter.replace("of disk.records", "of []"));
   const { code, out } = await type(...fuzzStore, "--time", "20s", "--json");
   t.is(code, 1);
@@ -43,7 +43,7 @@ for (const [name, code] of [
     silent.replace(/expect: \[.*\]/, "expect: [holds(linearizable)] }]"),
   ],
 ] as const) {
-  test(name, async (t) => {
+  test(`${name} [slow]`, async (t) => {
     const { type } = project(t, code);
     const codes = new Set<number>();
     for (let seed = 1; seed <= 50 && codes.size < 2; seed += 1) {
@@ -67,7 +67,7 @@ test("an exception in the protocol is reported as the user's error, with its lin
   t.regex(out, /threw an exception; the first was store\.mjs:\d+: ReferenceError/);
 });
 
-test("a file may export just the protocol", async (t) => {
+test("a file may export just the protocol [slow]", async (t) => {
   const { type } = project(t, starter.slice(0, starter.indexOf("export default")));
   const { code, out } = await type(...fuzzStore, "--seeds", "1..2");
   t.is(code, 0);
@@ -99,7 +99,7 @@ const declaring = (fields: string): string =>
 const guaranteed = (more = ""): string =>
   `guarantees: [{ kind: "linearizability", property: linearizable, scope: "", ${more} }]`;
 
-test("a protocol whose only guarantee is never exercised does not pass", async (t) => {
+test("a protocol whose only guarantee is never exercised does not pass [slow]", async (t) => {
   const { type } = project(t, declaring(guaranteed()).replace("else effects.send(", "else void ("));
   t.is((await type(...fuzzStore, "--seeds", "1..2")).code, 2);
 });
@@ -112,7 +112,7 @@ test("an exemption that returns false leaves the check on", async (t) => {
   t.is((await type(...fuzzStore, "--seeds", "1..20", "--no-shrink")).code, 1);
 });
 
-test("a store that restarts its version numbers is still linearizable", async (t) => {
+test("a store that restarts its version numbers is still linearizable [slow]", async (t) => {
   const { type } = project(t, starter.replace("return state;", "return { ...state, writes: 0 };"));
   const { code, out } = await type(...fuzzStore, "--seeds", "1..12");
   t.is(code, 0, out);

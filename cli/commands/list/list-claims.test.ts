@@ -37,7 +37,7 @@ test("--json lists the same claims", async (t) => {
   );
 });
 
-test("every claim that a scenario names is in the table, and every metric belongs to one of its claims", async (t) => {
+test("every claim that a scenario names is in the table, and every metric belongs to one of its claims [slow]", async (t) => {
   const { out } = await createTestCli(t).with({ scenarios }).type("list", "--json");
   const listed: readonly {
     readonly name: string;

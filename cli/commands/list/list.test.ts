@@ -90,7 +90,7 @@ test("--json lists the same scenarios", async (t) => {
   } as object as (typeof listed)[number]);
 });
 
-test("every scenario file in the catalog folder is found", async (t) => {
+test("every scenario file in the catalog folder is found [slow]", async (t) => {
   const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
   const { out } = await createTestCli(t).with({ scenarios }).type("list", "--json");
   t.deepEqual(

@@ -65,7 +65,7 @@ const searches: readonly (readonly [words: string, scenario: string])[] = [
   ["operations", "dns-outage-of-2025"],
 ];
 
-test("typical search terms find the expected scenarios", async (t) => {
+test("typical search terms find the expected scenarios [slow]", async (t) => {
   const names = async (...words: readonly string[]) => {
     const { out } = await createTestCli(t)
       .with({ scenarios })
@@ -81,7 +81,7 @@ test("typical search terms find the expected scenarios", async (t) => {
   }
 });
 
-test("an unknown scenario name gets the first three matches of the search", async (t) => {
+test("an unknown scenario name gets the first three matches of the search [slow]", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
   for (const [name, expected] of [
     ["change-data-capture", "stream-aggregate"],
@@ -104,7 +104,7 @@ test("a similar name does not hide the matches of the search", async (t) => {
   t.regex(err, /did you mean mongodb-failover, .*leader-crash/);
 });
 
-test("every built-in scenario has a topic and is listed under it", async (t) => {
+test("every built-in scenario has a topic and is listed under it [slow]", async (t) => {
   const { out } = await createTestCli(t).with({ scenarios }).type("list", "--all");
   for (const title of Object.values(topics))
     t.true(out.includes(`\n${title}\n`) || out.startsWith(title));
@@ -116,7 +116,7 @@ test("every built-in scenario has a topic and is listed under it", async (t) => 
   );
 });
 
-test("each command has the same summary in the main help and in its own help", async (t) => {
+test("each command has the same summary in the main help and in its own help [slow]", async (t) => {
   const { out } = await createTestCli(t).type("--help-all");
   for (const { name, summary, load } of commands) {
     const own = (await load())(undefined as never, () => {});
@@ -126,7 +126,7 @@ test("each command has the same summary in the main help and in its own help", a
   }
 });
 
-test("the closest match of a search is listed first", async (t) => {
+test("the closest match of a search is listed first [slow]", async (t) => {
   for (const [words, name] of [
     ["hot key", "hot-partition"],
     ["CAP", "cp-vs-ap"],
@@ -142,7 +142,7 @@ test("the closest match of a search is listed first", async (t) => {
   }
 });
 
-test("an expected failure names another case as the list of cases does", async (t) => {
+test("an expected failure names another case as the list of cases does [slow]", async (t) => {
   const { out } = await createTestCli(t).with({ scenarios }).type("list", "write-quorum");
   t.regex(out, /times that of\s+"quorum of three"/);
 });

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import test from "ava";
 import { createTestCli } from "../../commands.test-helper.ts";
 
-test("the verdict names the missing shards, and the exit code covers the given runs", async (t) => {
+test("the verdict names the missing shards, and the exit code covers the given runs [slow]", async (t) => {
   const { type } = createTestCli(t);
   const sweep = ["sweep", "all-well", "--seeds", "1..3", "--jobs", "1"];
   for (const shard of ["1", "3"]) await type(...sweep, "--shard", `${shard}/3`, "--out", shard);
@@ -19,7 +19,7 @@ test("the verdict names the missing shards, and the exit code covers the given r
   t.regex((await type("merge", "all")).out, /A shard is missing or unfinished, .* only 2 of 3/);
 });
 
-test("shards of a file that was edited in between are rejected", async (t) => {
+test("shards of a file that was edited in between are rejected [slow]", async (t) => {
   const { directory, type } = createTestCli(t);
   const sweep = (shard: string, lease: string, comment = "") => {
     const text = `${comment}systems: dynamodb-partition\nsettings: {leaderLease: ${lease}}\nduration: 1s`;

@@ -16,7 +16,7 @@ async function begun(t: ExecutionContext, file: string) {
 }
 
 for (const file of ["mine.mjs", "mine.js", "mine.ts"]) {
-  test(`a new scenario in ${file} runs and writes a report`, async (t) => {
+  test(`a new scenario in ${file} runs and writes a report [slow]`, async (t) => {
     const { directory, type, path } = await begun(t, file);
     const { code, out, err } = await type("run", path, "--seed", "1", "--out", "here");
     t.is(code, 0, err + out);
@@ -25,7 +25,7 @@ for (const file of ["mine.mjs", "mine.js", "mine.ts"]) {
   });
 }
 
-test("a new scenario accepts a request log and workload flags, and can be swept and shrunk", async (t) => {
+test("a new scenario accepts a request log and workload flags, and can be swept and shrunk [slow]", async (t) => {
   const { directory, type, path } = await begun(t, "mine.mjs");
   const times = Array.from({ length: 60 }, (_, line) => `${line / 20},PutItem,key-${line % 7},500`);
   writeFileSync(join(directory, "log.csv"), ["time,operation,key,bytes", ...times, ""].join("\n"));
@@ -59,7 +59,7 @@ test("a file name that Node cannot load is rejected", async (t) => {
   );
 });
 
-test("--from copies a named scenario, with its fingerprint", async (t) => {
+test("--from copies a named scenario, with its fingerprint [slow]", async (t) => {
   const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
   const { type } = createTestCli(t).with({ scenarios });
   const getFingerprint = async (name: string) =>

@@ -81,7 +81,7 @@ test("TTL deletions are free in one Region, and items that are rewritten do not 
   for (const { bill } of plans) t.is(findLine(bill, "replicated TTL deletions"), undefined);
 });
 
-test("point-in-time recovery is read from every format, for each replica", (t) => {
+test("point-in-time recovery is read from every format, for each replica [slow]", (t) => {
   const terraform = (body: string) =>
     `resource "aws_dynamodb_table" "t" {\nname = "carts"\nhash_key = "id"\nbilling_mode = "PAY_PER_REQUEST"\n${body}\n}`;
   const enabled = (value: boolean) => `point_in_time_recovery {\nenabled = ${value}\n}`;
@@ -230,7 +230,7 @@ test("a provisioned table cannot meet --max-cost by throttling or by its burst c
   t.is((await run(t, `${line} --length 1h --max-cost 100 --max-throttled 70%`)).code, 0);
 });
 
-test("advice gives the same month 12, pre-warming charge and price Region", (t) => {
+test("advice gives the same month 12, pre-warming charge and price Region [slow]", (t) => {
   const load = { rate: "6000/s:2min,100/s:58min", writes: "1", sortKeys: "time", keys: "1M" };
   const table = read(inSaoPaulo);
   const { cures, warnings } = adviseOnCapacity({ table, load, skipsLatency: true });
@@ -241,7 +241,7 @@ test("advice gives the same month 12, pre-warming charge and price Region", (t) 
   t.regex(text, /Pre-warming costs about \$\d.* in sa-east-1, but/);
 });
 
-test("the bill of a run has the same charges as a plan", async (t) => {
+test("the bill of a run has the same charges as a plan [slow]", async (t) => {
   const flags =
     "--table t.json --rate 100/s --writes 1 --keys 1G --items 0 --attributes until=1h --length 2s --pitr on --warm-wcu 5000 --json";
   const files = { "t.json": globalTable() };
@@ -258,7 +258,7 @@ test("the bill of a run has the same charges as a plan", async (t) => {
   t.deepEqual(bill.unpricedRegions, ["us-east-2", "us-west-2"]);
 });
 
-test("the bill of a throttled run is for the requested traffic in steady state", async (t) => {
+test("the bill of a throttled run is for the requested traffic in steady state [slow]", async (t) => {
   const line =
     "run my-table --seed 1 --wcu 5..1000 --rcu 1 --start new --rate 70/s --writes 1 --length 3s --bill --json";
   const [bill] = (await run(t, line)).json().bill.cases;
@@ -267,7 +267,7 @@ test("the bill of a throttled run is for the requested traffic in steady state",
   isNear(t, bill.month.provisioned, 100 * provisionedWrite);
 });
 
-test("the bill of a scenario file has the charges of its table", async (t) => {
+test("the bill of a scenario file has the charges of its table [slow]", async (t) => {
   const files = {
     "t.json": inSaoPaulo,
     "s.json": {
@@ -311,7 +311,7 @@ for (const [title, flags, expected] of [
   });
 }
 
-test("queries of a table that fills are priced at their mean size in the month", async (t) => {
+test("queries of a table that fills are priced at their mean size in the month [slow]", async (t) => {
   const flags = "--rate 20/s --requests query=1,put=1 --keys 100k --sort-keys time --limit 25";
   const plan = async (more: string) => (await run(t, `plan ${flags} ${more} --json`)).json();
   const [day, month] = [await plan("--length 1d"), await plan("--length 30d")];

@@ -111,7 +111,7 @@ test("a default that decides nothing is only in the JSON", async (t) => {
   t.true(json.assumptions.some(({ flag }: { flag: string }) => flag === "--keys"));
 });
 
-test("ignored input and missing traffic are warnings, also in the JSON", async (t) => {
+test("ignored input and missing traffic are warnings, also in the JSON [slow]", async (t) => {
   const source = `module "more" { source = "example/dynamodb/aws" }
 resource "aws_dynamodb_table" "t" {
   name = "notes"

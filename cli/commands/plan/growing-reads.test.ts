@@ -29,7 +29,7 @@ function isNear(t: ExecutionContext, actual: number, expected: number): void {
 /** The costs of a plan that simulates all 30 days. */
 const month = { onDemand: 3_285, provisioned: 2_612 };
 
-test("a plan of one day prices growing queries for the whole month in both modes", async (t) => {
+test("a plan of one day prices growing queries for the whole month in both modes [slow]", async (t) => {
   const { bill } = JSON.parse((await runSignUp(t, "plan", "--json --no-report")).out);
   isNear(t, bill.month.onDemand, month.onDemand);
   isNear(t, bill.month.provisioned, month.provisioned);
@@ -40,7 +40,7 @@ test("a plan of one day prices growing queries for the whole month in both modes
   }
 });
 
-test("a run's bill prices growing queries like its answer, which names the assumption", async (t) => {
+test("a run's bill prices growing queries like its answer, which names the assumption [slow]", async (t) => {
   const { out } = await runSignUp(t, "run", "--seed 1 --bill --json --no-report");
   const [bill] = JSON.parse(out).bill.cases;
   isNear(t, bill.month.onDemand, month.onDemand);
@@ -64,7 +64,7 @@ for (const [name, capacity] of [
   ["auto scaling that reaches its maximum", { wcu: "5", rcu: "5..50" }],
   ["fixed capacity that becomes too low", { wcu: "5", rcu: "20" }],
 ] as const) {
-  test(`both monthly costs of ${name} are independent of the planned time`, (t) => {
+  test(`both monthly costs of ${name} are independent of the planned time [check]`, (t) => {
     const plan = (length: string) => planCapacity({ load: { ...load, ...capacity, length } });
     const whole = plan("30d");
     for (const { bill } of [plan("10min"), plan("1d")]) {
@@ -81,7 +81,7 @@ test("capacity that the month's reads outgrow is not priced as if it served them
   t.true(plan.unthrottledCost!.dollars > 2 * plan.monthlyCost);
 });
 
-test("every fix that advice prices lasts through the month at that price", (t) => {
+test("every fix that advice prices lasts through the month at that price [slow]", (t) => {
   const { cures } = adviseOnCapacity({
     load: { ...load, wcu: "50", rcu: "100" },
     skipsLatency: true,

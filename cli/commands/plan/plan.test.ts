@@ -74,7 +74,7 @@ test("the page has the answer and CloudWatch's metric names", async (t) => {
   t.regex(page, /ConsumedWriteCapacityUnits/);
 });
 
-test("the command for the worst moment shows the same limit", async (t) => {
+test("the command for the worst moment shows the same limit [slow]", async (t) => {
   const { run } = createCli(t);
   const plan = JSON.parse((await run(`${overloaded} --json`)).out);
   const { out } = await run(`${plan.worstMomentCommand.replace("npx quorate ", "")} --no-report`);
@@ -83,7 +83,7 @@ test("the command for the worst moment shows the same limit", async (t) => {
 
 const shortRun = "run my-table --seed 1 --writes 1 --keys 100 --length 1s";
 
-test("a short run says that its load cannot last, also with --quiet", async (t) => {
+test("a short run says that its load cannot last, also with --quiet [slow]", async (t) => {
   const { run } = createCli(t);
   const line = `${shortRun} --rate 60/s --quiet --no-report`;
   const { code, out } = await run(line, "--table", reports);
@@ -105,7 +105,7 @@ test("a throttled run answers no, on the page too, and keeps its verdict", async
   t.notRegex(header, /holds|✔|elections/);
 });
 
-test("a run that stops early does not count its pending requests as failures", async (t) => {
+test("a run that stops early does not count its pending requests as failures [slow]", async (t) => {
   const line = "run my-table --seed 1 --rate 2000/s --length 5s --max-events 1000 --no-report";
   const answer = async (...more: string[]) => {
     const { code, out } = await createCli(t).run(line, "--json", ...more);
@@ -117,7 +117,7 @@ test("a run that stops early does not count its pending requests as failures", a
   t.like(await answer("--wcu", "100", "--max-throttled", "1%"), { code: 1, isYes: false });
 });
 
-test("a table with auto scaling is in service, unless --start says new", async (t) => {
+test("a table with auto scaling is in service, unless --start says new [slow]", async (t) => {
   const line = "run my-table --seed 1 --wcu 5..1000 --rate 100/s --keys 100 --length 2s --json";
   const answer = async (...more: string[]) =>
     JSON.parse((await createCli(t).run(line, "--no-report", ...more)).out).capacity;
@@ -135,7 +135,7 @@ test("throttling starts with the first limit, even if a later one throttles more
   t.regex(answer.sentence, /starting (immediately|after [\d.]+\ss)\. The main limit/);
 });
 
-test("a run that cannot be planned says so, and cannot pass a limit", async (t) => {
+test("a run that cannot be planned says so, and cannot pass a limit [slow]", async (t) => {
   const { run } = createCli(t);
   const line = `${shortRun} --wcu 100 --rate 30/s --set admission=adaptive --quiet --no-report`;
   t.regex((await run(line)).out, /whether this load can last, were not checked: .*admission/);

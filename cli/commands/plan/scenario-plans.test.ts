@@ -22,7 +22,7 @@ const isNear = (t: ExecutionContext, actual: number, expected: number) =>
 
 const small = "systems: dynamodb\ntable: { rcu: 50, wcu: 50 }\n";
 
-test("phases are planned like a rate with segments", async (t) => {
+test("phases are planned like a rate with segments [slow]", async (t) => {
   const { json } = withFile(
     t,
     `${small}workload: { rate: 20/s, keys: 1000, writes: 100% }
@@ -73,7 +73,7 @@ tenants:
   isNear(t, resources[0].write.peakRequested, 10);
 });
 
-test("after a Region switch, one Region needs the capacity for all reads", async (t) => {
+test("after a Region switch, one Region needs the capacity for all reads [slow]", async (t) => {
   const { json } = withFile(
     t,
     `systems: dynamodb
@@ -100,7 +100,7 @@ const gaps = {
 };
 
 for (const [gap, text] of Object.entries(gaps)) {
-  test(`a plan that leaves out ${gap} does not say Yes`, async (t) => {
+  test(`a plan that leaves out ${gap} does not say Yes [check]`, async (t) => {
     const { run, json } = withFile(t, `${small}workload: { rate: 5/s }\n${text}`);
     const { answer } = await json("plan a.yaml");
     t.like(answer, { isYes: false, isUnknown: true });
@@ -137,7 +137,7 @@ cases:
   t.regex(warnings[0], /random faults, case ring\.$/);
 });
 
-test("advice covers every case", async (t) => {
+test("advice covers every case [slow]", async (t) => {
   const { json } = withFile(
     t,
     `${small}workload: { rate: 20/s, keys: 1000, writes: 100% }
@@ -151,7 +151,7 @@ cases: [{ name: today }, { name: sale, workload: { rate: 300/s } }]`,
   t.regex(plan.warnings[0], /today 0.*sale 0/);
 });
 
-test("the advice for a hot GSI key does not depend on the seed", async (t) => {
+test("the advice for a hot GSI key does not depend on the seed [slow]", async (t) => {
   const { json } = withFile(
     t,
     `systems: dynamodb
@@ -170,7 +170,7 @@ duration: 6h`,
   t.is(flags.size, 1, [...flags].join("\n"));
 });
 
-test("advice for a varying rate mentions scheduled scaling", async (t) => {
+test("advice for a varying rate mentions scheduled scaling [slow]", async (t) => {
   const { run } = withFile(t, "");
   const advise = async (rate: string) => (await run(`advise --wcu 50 --rate ${rate}`)).out;
   t.regex(await advise("60/s:9h,250/s:2h,60/s:13h"), /peak\s+is\s+predictable/);
@@ -199,7 +199,7 @@ test("a last rate segment without a duration continues for a day, like a last ph
   t.true((await json("plan a.yaml --rate 300/s:5s,1/s")).throttledShare > 0.5);
 });
 
-test("a file's consumers reach plan, advise and the limits of run", async (t) => {
+test("a file's consumers reach plan, advise and the limits of run [slow]", async (t) => {
   const { json, run } = withFile(
     t,
     `systems: dynamodb

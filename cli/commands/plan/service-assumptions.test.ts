@@ -52,7 +52,7 @@ for (const [subject, line, setting, before, after] of [
     "No",
   ],
 ] as const) {
-  test(`the answer says that ${subject} decides it, and the exit code ignores that`, async (t) => {
+  test(`the answer says that ${subject} decides it, and the exit code ignores that [check]`, async (t) => {
     const limited = `${line} --max-throttled 0.1%`;
     const { code, headline } = await plan(t, limited);
     t.true(headline.startsWith(`answer: ${before}.`), headline);

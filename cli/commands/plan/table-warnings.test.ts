@@ -20,7 +20,7 @@ function createModule(t: ExecutionContext, files: Readonly<Record<string, string
   return { directory, run };
 }
 
-test("plan warns that it ignored an invalid file", async (t) => {
+test("plan warns that it ignored an invalid file [slow]", async (t) => {
   const { run } = createModule(t, invalid);
   t.like(JSON.parse(await run("plan --json --no-report")), {
     warnings: [warning],
@@ -28,7 +28,7 @@ test("plan warns that it ignored an invalid file", async (t) => {
   });
 });
 
-test("plan and advise do not repeat a warning as a note", async (t) => {
+test("plan and advise do not repeat a warning as a note [slow]", async (t) => {
   const { run } = createModule(t, invalid);
   for (const command of ["plan --no-report", "advise"])
     t.is((await run(command)).match(/scaling\.tf/g)?.length, 1, command);

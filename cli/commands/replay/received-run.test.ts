@@ -22,7 +22,7 @@ async function record(t: ExecutionContext, flags = "", files: Record<string, str
 const toPage = (config: object) =>
   `<a href="data:;base64,${Buffer.from(JSON.stringify(config)).toString("base64")}" id="run-file">`;
 
-test("a folder or a report alone is replayed, traced and animated elsewhere", async (t) => {
+test("a folder or a report alone is replayed, traced and animated elsewhere [slow]", async (t) => {
   const { author, recipient, page } = await record(t);
   cpSync(author.path("one"), recipient.path("one"), { recursive: true });
   recipient.write("attachment", `\ufeff<!-- saved -->\n${page}`.replaceAll("\n", "\r\n"));
@@ -42,7 +42,7 @@ test("a folder or a report alone is replayed, traced and animated elsewhere", as
   t.regex((await author.type("replay one --scenario s.yaml --quiet")).out, /^different/);
 });
 
-test("a report is shrunk, and the shrunk file replays alone", async (t) => {
+test("a report is shrunk, and the shrunk file replays alone [slow]", async (t) => {
   const { recipient, page } = await record(t, " --set bug=ack-before-quorum --no-shrink");
   t.true(page.includes("npx quorate shrink report.html"));
   t.is((await recipient.type("shrink report.html --out least.json")).code, 1);
@@ -62,7 +62,7 @@ Resources:
       ProvisionedThroughput: { ReadCapacityUnits: 50, WriteCapacityUnits: 50 }
 `;
 
-test("a run has the parsed table and log, and nothing else of their files", async (t) => {
+test("a run has the parsed table and log, and nothing else of their files [slow]", async (t) => {
   const { author, recipient, page } = await record(t, " --workload log.csv", {
     "s.yaml": `${small.replace("-partition", "")}table: stack.yaml\n`,
     "stack.yaml": template,
@@ -80,7 +80,7 @@ test("a run has the parsed table and log, and nothing else of their files", asyn
   t.notRegex(out, /edited/);
 });
 
-test("no command opens a path that a report names", async (t) => {
+test("no command opens a path that a report names [slow]", async (t) => {
   const { recipient, config } = await record(t);
   const code = `import fs from "node:fs"; fs.writeFileSync(${JSON.stringify(recipient.path("ran"))}, "");`;
   recipient.write("got/x.mjs", code);
@@ -109,7 +109,7 @@ test("no command opens a path that a report names", async (t) => {
   t.regex((await recipient.type("trace report.html --until 1ms")).out, /^# got\/\[2J/);
 });
 
-test("the user names the code of a report, and its hash is checked", async (t) => {
+test("the user names the code of a report, and its hash is checked [slow]", async (t) => {
   const code = `export { default } from "${new URL("../../test/fixtures/all-well.ts", import.meta.url)}";\n`;
   const { type, read } = createUser(t, { "a.mjs": code, "copy.mjs": code, "b.mjs": `${code};` });
   t.like(await type("run a.mjs --seed 1 --out one"), { code: 0, err: "" });
@@ -120,7 +120,7 @@ test("the user names the code of a report, and its hash is checked", async (t) =
   t.regex((await type("replay one/report.html --scenario b.mjs")).err, /expected SHA-256/);
 });
 
-test("trace shows the stored events of a run that cannot be repeated", async (t) => {
+test("trace shows the stored events of a run that cannot be repeated [slow]", async (t) => {
   const { author, config } = await record(t);
   author.write("one/config.json", JSON.stringify({ ...config, seed: 4 }));
   const { out, err } = await author.type("trace one");
@@ -132,7 +132,7 @@ test("trace shows the stored events of a run that cannot be repeated", async (t)
   t.regex((await author.type("trace one --request r1")).err, /no request IDs/);
 });
 
-test("trace follows a write into its GSI, and the report has the workload", async (t) => {
+test("trace follows a write into its GSI, and the report has the workload [slow]", async (t) => {
   const { recipient, page } = await record(t, "", {
     "s.yaml": `systems: [dynamodb]
 table: { indexes: [{ name: by-state, partitionKey: state }] }

@@ -60,7 +60,7 @@ test("a run of either release is identical by its trace and history", async (t) 
   }
 });
 
-test("a released config.json alone is identical although private fields have changed", async (t) => {
+test("a released config.json alone is identical although private fields have changed [slow]", async (t) => {
   const outcome = await replay(createTestCli(t).with({ scenarios }), released("index-lag.json"));
   t.like(outcome, { code: 0, identical: true });
   t.deepEqual(outcome.compared, ["event-counts"]);
@@ -152,7 +152,7 @@ test("a run of this version differs even if only its data on disk differs", asyn
   });
 });
 
-test("an old shrunk scenario is compared by its event count and the time of its failure", async (t) => {
+test("an old shrunk scenario is compared by its event count and the time of its failure [slow]", async (t) => {
   const made = createTestCli(t);
   const file = JSON.parse(readFileSync(released("least.json"), "utf8"));
   const replayChanged = (changes: object): ReturnType<typeof replay> => {
@@ -181,7 +181,7 @@ test("merge rejects shards of different versions and names both", async (t) => {
   t.regex(err, /new\.jsonl was written by quorate 0\.2\.0 .*one\.jsonl by quorate 0\.1\.0/);
 });
 
-test("a run of 0.2.0 whose clients were still retrying ends as it did then", async (t) => {
+test("a run of 0.2.0 whose clients were still retrying ends as it did then [slow]", async (t) => {
   const cli = createTestCli(t).with({ scenarios });
   t.like(await replay(cli, released("throttled-table-0.2.0.json")), { code: 0, identical: true });
 });

@@ -20,7 +20,7 @@ faults: [{ at: 1s, crash: leader, for: 5s }]
 duration: 6s
 `;
 
-test("a failover time is assumed, except in a case that sets the deciding timeout", async (t) => {
+test("a failover time is assumed, except in a case that sets the deciding timeout [slow]", async (t) => {
   const note = "the failover time is assumed (settings failureDetectionTimeout, leaderLease)";
   const single = await run(t, crash("dynamodb"));
   t.true(single.text.includes(note), single.text);
@@ -32,7 +32,7 @@ test("a failover time is assumed, except in a case that sets the deciding timeou
   t.is(text.split("the failover time").length, 2);
 });
 
-test("a setting that the user sets to its default is not assumed", async (t) => {
+test("a setting that the user sets to its default is not assumed [slow]", async (t) => {
   const { text } = await run(t, crash("dynamodb"), "mine.yaml --set leaderLease=2s");
   t.regex(text, /the failover time is assumed \(setting failureDetectionTimeout\)/);
 });
@@ -41,11 +41,11 @@ test("the documented timeouts of another database are not called assumed", async
   t.notRegex((await run(t, crash("mongodb"))).text, /failover time is assumed/);
 });
 
-test("the first topic's answer calls its waits assumed", async (t) => {
+test("the first topic's answer calls its waits assumed [slow]", async (t) => {
   t.regex((await run(t, "", "leader-election")).text, /The longer assumed wait usually decides/);
 });
 
-test("the start of back pressure is assumed, unless the queue's size is set", async (t) => {
+test("the start of back pressure is assumed, unless the queue's size is set [slow]", async (t) => {
   const line = "my-table --table mine.yaml --rate 600/s --writes 1 --keys latest --duration 2.5s";
   const capacity = (units: number) => ({ ReadCapacityUnits: units, WriteCapacityUnits: units });
   const table = JSON.stringify({
@@ -68,7 +68,7 @@ test("the start of back pressure is assumed, unless the queue's size is set", as
   t.notRegex(text, /back pressure is assumed/);
 });
 
-test("a round trip between Regions is assumed, unless the file gives it", async (t) => {
+test("a round trip between Regions is assumed, unless the file gives it [slow]", async (t) => {
   const note = /the round trip between Regions is an assumed 75 ms/;
   const table = `Resources:
   T:
@@ -86,7 +86,7 @@ test("a round trip between Regions is assumed, unless the file gives it", async 
     t.notRegex((await run(t, file(`, roundTrip: ${roundTrip}`))).text, /round trip between/);
 });
 
-test("only the default GSI lag is called pessimistic", async (t) => {
+test("only the default GSI lag is called pessimistic [slow]", async (t) => {
   const file = readFileSync(new URL("../../../docs/example/sign-up.yaml", import.meta.url), "utf8");
   const line = "mine.yaml --duration 1s";
   t.regex((await run(t, file, line)).text, /gsiMaxDelay\) and deliberately pessimistic/);
@@ -100,7 +100,7 @@ for (const line of [
   "compare mine.yaml --seeds 1..2",
   "run mine.yaml --seeds 1..2",
 ])
-  test(`${line} says for which database the failover time is assumed`, async (t) => {
+  test(`${line} says for which database the failover time is assumed [slow]`, async (t) => {
     const { type, directory } = createTestCli(t).with({ scenarios });
     writeFileSync(join(directory, "mine.yaml"), crash("dynamodb, mongodb"));
     const { out } = await type(...`${line} --no-report`.split(" "));

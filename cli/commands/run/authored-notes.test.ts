@@ -22,7 +22,7 @@ controls:
     note: A <b>lease delays a failover.
 `;
 
-test("a case's note appears only in the listed setups, and does not change the run", async (t) => {
+test("a case's note appears only in the listed setups, and does not change the run [slow]", async (t) => {
   const files = { "a.yaml": file, "b.yaml": file.replaceAll(/ +note: .*\n/g, "") };
   const { type, directory } = createCatalogCli(t, files);
   const run = async (words: string): Promise<RunResult> =>

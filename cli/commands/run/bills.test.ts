@@ -33,7 +33,7 @@ test("--bill does not change the run, and a run without it has no bill", async (
   t.deepEqual(JSON.parse((await type(...words, "--json")).out), billed);
 });
 
-test("the bill is stored with its run, in results.json and in the report", async (t) => {
+test("the bill is stored with its run, in results.json and in the report [slow]", async (t) => {
   const { type, directory } = createTestCli(t);
   const run = ["run", "all-well", "--seed", "7", "--quiet", "--out"];
   await type(...run, "billed", "--bill");
@@ -52,7 +52,7 @@ test("--bill requires a single seed", async (t) => {
   t.regex(err, /--bill/);
 });
 
-test("the bill for a table with an index and a stream matches the run's metrics", (t) => {
+test("the bill for a table with an index and a stream matches the run's metrics [slow]", (t) => {
   const capacity = { mode: "provisioned", read: 400, write: 400 } as const;
   const scenario = myTable.about!({
     name: "orders",
@@ -86,7 +86,7 @@ test("the bill for a table with an index and a stream matches the run's metrics"
   t.deepEqual(untold, ["the index storage that existed before the run"]);
 });
 
-test("the monthly bill counts each item of a batch, and every read of readBack", async (t) => {
+test("the monthly bill counts each item of a batch, and every read of readBack [slow]", async (t) => {
   const { type, directory } = createTestCli(t);
   const getMonthlyCost = async (workload: string): Promise<number> => {
     const file = `systems: dynamodb

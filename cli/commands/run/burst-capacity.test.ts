@@ -16,7 +16,7 @@ async function run(t: ExecutionContext, file: string, flags: string) {
 const createLoad = (rate: number, keys: number) =>
   `workload: { rate: ${rate / 10}/s, writes: 100%, keys: ${keys}, itemBytes: 10KB }\nduration: 2s`;
 
-test("a short overload of one key names the partition's limit", async (t) => {
+test("a short overload of one key names the partition's limit [slow]", async (t) => {
   const { text, code, read } = await run(t, createLoad(1_400, 1), "--seed 1 --out out");
   t.is(code, 0);
   t.regex(
@@ -28,12 +28,12 @@ test("a short overload of one key names the partition's limit", async (t) => {
   t.regex(study.text, /outcome: ▲ The load relied on burst capacity/);
 });
 
-test("a load below the limits, spread over partitions or throttled has no such note", async (t) => {
+test("a load below the limits, spread over partitions or throttled has no such note [slow]", async (t) => {
   for (const file of [createLoad(800, 1), createLoad(1_400, 1_000), createLoad(3_000, 1)])
     t.notRegex((await run(t, file, "--seed 1 --no-report")).text, /relied on burst/, file);
 });
 
-test("a load above a table's provisioned capacity names that limit", async (t) => {
+test("a load above a table's provisioned capacity names that limit [slow]", async (t) => {
   const file =
     "table: { wcu: 10, rcu: 10, start: in-service }\nworkload: { rate: 30/s, writes: 100% }\nduration: 3s";
   const { text } = await run(t, file, "--seed 1 --no-report");

@@ -20,7 +20,7 @@ test("if all seeds pass, the output gives an upper bound on the failure rate", a
   t.deepEqual(readdirSync(directory), []);
 });
 
-test("every seed is checked, and the first failure is shown with its command", async (t) => {
+test("every seed is checked, and the first failure is shown with its command [slow]", async (t) => {
   const { code, out } = await createTestCli(t).type("run", "goes-wrong", "--seeds", "5..8");
   t.is(code, 1);
   t.true(out.includes("\nverdict: broken — a check failed on 4 of 4 seeds.\n"));
@@ -64,7 +64,7 @@ const json = async (
   ...words: readonly string[]
 ): Promise<Summary> => JSON.parse((await type("run", ...words, "--json")).out) as Summary;
 
-test("--json prints one summary of all seeds", async (t) => {
+test("--json prints one summary of all seeds [slow]", async (t) => {
   const { type } = createTestCli(t);
   const summary = await json(type, "goes-wrong", "--seeds", "5..8");
   t.like(summary, {
@@ -80,7 +80,7 @@ test("--json prints one summary of all seeds", async (t) => {
   t.not(summary.fingerprint, (await json(type, "goes-wrong", "--seeds", "5..9")).fingerprint);
 });
 
-test("a control run must fail on at least one seed, not on every seed", async (t) => {
+test("a control run must fail on at least one seed, not on every seed [slow]", async (t) => {
   const { type } = createTestCli(t);
   const some = await json(type, "two-cases", "--seeds", "1..8");
   const odd = some.rows.find(({ property }) => property === "odd-seed")!;

@@ -66,7 +66,7 @@ for (const [line, code, verdict, limits] of [
   ["open-cost.yaml --max-throttled 1%", 0, "holds", "holds"],
   ["open-cost.yaml --max-throttled 1% --max-cost 900", 2, "unknown", "holds,unknown"],
 ] as const) {
-  test(`the verdict gives the exit code, also of the replay command: ${line}`, async (t) => {
+  test(`the verdict gives the exit code, also of the replay command: ${line} [check]`, async (t) => {
     const { json } = setUp(t);
     const result = await json(`run ${line} --seed 1`);
     t.like(result, { code, verdict });
@@ -77,7 +77,7 @@ for (const [line, code, verdict, limits] of [
 }
 
 for (const line of ["sale.yaml", "my-table --wcu 5 --rate 50/s --duration 2s"]) {
-  test(`an exceeded limit changes neither the cases nor the outcome: ${line}`, async (t) => {
+  test(`an exceeded limit changes neither the cases nor the outcome: ${line} [check]`, async (t) => {
     const { json } = setUp(t);
     const plain = await json(`run ${line} --seed 1`);
     const limited = await json(`run ${line} --seed 1 --max-throttled 1%`);
@@ -88,7 +88,7 @@ for (const line of ["sale.yaml", "my-table --wcu 5 --rate 50/s --duration 2s"]) 
   });
 }
 
-test("the terminal and the page have a row for each limit, and the stored run replays", async (t) => {
+test("the terminal and the page have a row for each limit, and the stored run replays [slow]", async (t) => {
   const { run, read } = setUp(t);
   const { out } = await run("run sale.yaml --seed 1 --max-throttled 1% --max-cost 30 --out out");
   t.regex(out, /✖ requests throttled \(--max-throttled\) +at most 1 % +9\.08 % in 1 day +failed/);
@@ -130,7 +130,7 @@ for (const [line, code, verdict] of [
   ["sale.yaml open-cost.yaml --seed 1 --max-cost 900", 2, "unknown"],
   ["sale.yaml small-gsi.yaml --seed 1 --max-throttled 90%", 0, "holds"],
 ] as const) {
-  test(`the verdict of an overview counts the limits: ${line}`, async (t) => {
+  test(`the verdict of an overview counts the limits: ${line} [check]`, async (t) => {
     t.like(await setUp(t).json(`run ${line}`), {
       code,
       verdict,

@@ -112,7 +112,7 @@ function takeFiles(directory: string): Readonly<Record<string, string>> {
   return Object.fromEntries(files);
 }
 
-test("a user's TypeScript scenario gives the same output and files on two threads", async (t) => {
+test("a user's TypeScript scenario gives the same output and files on two threads [slow]", async (t) => {
   const { directory } = consumer(t);
   const run = async (jobs: number) => {
     writeFileSync(join(directory, "mine.ts"), createScenarioText());
@@ -125,7 +125,7 @@ test("a user's TypeScript scenario gives the same output and files on two thread
   t.deepEqual(await run(2), one);
 });
 
-test("the first failing case gives the same error on two threads, and later ones are abandoned", async (t) => {
+test("the first failing case gives the same error on two threads, and later ones are abandoned [slow]", async (t) => {
   const { directory } = consumer(t);
   const fails =
     'if (name === "two") throw new TypeError("a bug"); if (name === "three" && isWorker) for (;;);';
@@ -138,7 +138,7 @@ test("the first failing case gives the same error on two threads, and later ones
   t.deepEqual(await run(2), one);
 });
 
-test("Ctrl-C ends a run whose threads are all busy, and leaves no folder", async (t) => {
+test("Ctrl-C ends a run whose threads are all busy, and leaves no folder [slow]", async (t) => {
   const { directory } = consumer(t);
   const loops = 'if (isWorker) writeSync(1, "looping"); for (;;);';
   writeFileSync(join(directory, "mine.ts"), createScenarioText(loops));
@@ -156,7 +156,7 @@ for (const line of [
   "mine.yaml --set client.timeout=2s",
   "my-table --rate 200/s --length 2s",
 ]) {
-  test(`run ${line} gives the same output and files with three jobs`, async (t) => {
+  test(`run ${line} gives the same output and files with three jobs [slow]`, async (t) => {
     const { type, directory } = createTestCli(t).with({ scenarios: catalog });
     const file = "systems: [dynamodb, cassandra, mongodb, postgres]\nduration: 20s\n";
     writeFileSync(join(directory, "mine.yaml"), file);

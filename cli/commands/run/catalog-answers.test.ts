@@ -20,14 +20,14 @@ function assertLossesHaveCauses(t: ExecutionContext, text: string, cases: readon
   }
 }
 
-test("--main-only says nothing about the skipped case with truncated clocks", async (t) => {
+test("--main-only says nothing about the skipped case with truncated clocks [slow]", async (t) => {
   const { text } = await runScenario(t, "vector-clock-truncation --main-only");
   t.notRegex(text, /two entries|truncated to/);
   const full = await runScenario(t, "vector-clock-truncation");
   t.regex(full.outcome, /195 reads/);
 });
 
-test("--main-only says nothing about the skipped case whose queries fail", async (t) => {
+test("--main-only says nothing about the skipped case whose queries fail [slow]", async (t) => {
   for (const seed of [11, 4242]) {
     const { text, outcome, result } = await runScenario(
       t,
@@ -40,12 +40,12 @@ test("--main-only says nothing about the skipped case whose queries fail", async
   }
 });
 
-test("--main-only keeps the violation of a case that still runs", async (t) => {
+test("--main-only keeps the violation of a case that still runs [slow]", async (t) => {
   const { outcome, page } = await runScenario(t, "dynamo-shopping-cart --main-only");
   for (const text of [outcome, page]) t.regex(text, /✖ 15 removed items came back/);
 });
 
-test("a short lease is not blamed for the outage", async (t) => {
+test("a short lease is not blamed for the outage [slow]", async (t) => {
   const { text, result } = await runScenario(t, "leader-crash --set leaderLease=100ms");
   const { from, until, phases } = result.cases[0]!.facts!.outage!;
   const { detection, election, takeover, retries } = phases!;
@@ -55,21 +55,21 @@ test("a short lease is not blamed for the outage", async (t) => {
   t.notRegex(text, /(?<![µm]s of waiting for the old) lease\b/);
 });
 
-test("a changed write quorum drops the explanation of the default one", async (t) => {
+test("a changed write quorum drops the explanation of the default one [slow]", async (t) => {
   const explanation = /two of three replicas|one of two followers/;
   t.regex((await runScenario(t, "healthy-day")).text, explanation);
   const { text, page } = await runScenario(t, "healthy-day --set writeQuorum=3");
   t.notRegex(text + page, explanation);
 });
 
-test("a run that ends before its fault says so", async (t) => {
+test("a run that ends before its fault says so [slow]", async (t) => {
   const { outcome, text, page } = await runScenario(t, "mongodb-rollback --for 1s");
   t.regex(outcome, /^outcome: \? The run ended before/);
   t.regex(page, /The run ended before/);
   t.notRegex(text, /Available and consistent/);
 });
 
-test("a loss on Cassandra has the assumed clock error next to it", async (t) => {
+test("a loss on Cassandra has the assumed clock error next to it [slow]", async (t) => {
   for (const [command, seed] of [
     ["cassandra-network-partition", 4242],
     ["write-quorum --main-only", 2],
@@ -82,14 +82,14 @@ test("a loss on Cassandra has the assumed clock error next to it", async (t) => 
   }
 });
 
-test("deletes that Dynamo undoes without a fault have their cause next to them", async (t) => {
+test("deletes that Dynamo undoes without a fault have their cause next to them [slow]", async (t) => {
   const run = await runScenario(t, "dynamo-key-value-api");
   const cases = listCasesWithLosses(run);
   t.like(cases[0]?.facts?.writes.losses, [{ kind: "undone-deletes", count: 3 }]);
   for (const text of [run.text, run.page]) assertLossesHaveCauses(t, text, cases.slice(0, 1));
 });
 
-test("the loss of the leader's zone is one failover, not two elections", async (t) => {
+test("the loss of the leader's zone is one failover, not two elections [slow]", async (t) => {
   const { text, result } = await runScenario(t, "leader-zone-outage");
   t.is(result.cases[0]!.facts!.leadership?.failovers, 1);
   t.regex(text, / failovers 1 /);
@@ -97,13 +97,13 @@ test("the loss of the leader's zone is one failover, not two elections", async (
   t.notRegex(text, /\d elections/);
 });
 
-test("the elections of shards at startup are no failovers", async (t) => {
+test("the elections of shards at startup are no failovers [slow]", async (t) => {
   const { text, result } = await runScenario(t, "index-over-all-shards");
   for (const { facts } of result.cases) t.is(facts!.leadership?.failovers, 0);
   t.notRegex(text, /election|failover/);
 });
 
-test("the outage of one partition is shown although the others serve writes", async (t) => {
+test("the outage of one partition is shown although the others serve writes [slow]", async (t) => {
   const { text, result, folder } = await runScenario(t, "queries-in-key-order");
   const { name, facts } = result.cases.find(({ faults }) => faults.length > 0)!;
   const { from, until, partitions } = facts!.outage!;
@@ -117,7 +117,7 @@ test("the outage of one partition is shown although the others serve writes", as
   t.true(isServedMeanwhile);
 });
 
-test("a lower bound on lost updates says so", async (t) => {
+test("a lower bound on lost updates says so [slow]", async (t) => {
   const { text, page } = await runScenario(t, "repeatable-reads-and-lost-updates", 1);
   for (const each of [text, page]) {
     t.regex(each, /at least 781 updates lost/i);
@@ -125,23 +125,23 @@ test("a lower bound on lost updates says so", async (t) => {
   }
 });
 
-test("the outcome gives the finding that the question is about", async (t) => {
+test("the outcome gives the finding that the question is about [slow]", async (t) => {
   const { outcome } = await runScenario(t, "choosing-a-consistency-level");
   t.regex(outcome, /0\.3 % of reads were stale at ONE/);
 });
 
-test("the changes of a stream are not summed over its consumers", async (t) => {
+test("the changes of a stream are not summed over its consumers [slow]", async (t) => {
   const { text, result } = await runScenario(t, "stream-through-failover-and-split");
   const acknowledged = result.cases[0]!.facts!.writes.acknowledged.toLocaleString("en-US");
   t.regex(text, new RegExp(`After ${acknowledged} acknowledged writes, each of the two consumers`));
 });
 
-test("an offered load is not presented as a limit, and a cost has its baseline", async (t) => {
+test("an offered load is not presented as a limit, and a cost has its baseline [slow]", async (t) => {
   t.regex((await runScenario(t, "auto-increment-ids")).text, /the offered 308 per second/);
   t.regex((await runScenario(t, "standby-query-conflicts")).text, /from 306 ms to 952 ms/);
 });
 
-test("the terminal and the page use the same labels, and no raw units", async (t) => {
+test("the terminal and the page use the same labels, and no raw units [slow]", async (t) => {
   const { text, page, result } = await runScenario(t, "poison-record");
   for (const label of result.cases.map((each) => getCaseLabel(result, each)))
     t.true(text.includes(label) && page.includes(label), label);

@@ -31,7 +31,7 @@ function findLongestGap(attempts: readonly Attempt[], zones: string) {
 const throttledTransactions =
   "my-table --rate 50/s:8s,1/s:2s --rcu 5 --wcu 5 --max-throttled 1% --requests transact-put";
 
-test("throttled transactions count against --max-throttled", async (t) => {
+test("throttled transactions count against --max-throttled [slow]", async (t) => {
   const { code, result, outcome, attempts } = await runCommand(t, throttledTransactions);
   t.like(countRequests(attempts), { total: 395, throttled: 391 });
   t.is(code, 1);
@@ -39,13 +39,13 @@ test("throttled transactions count against --max-throttled", async (t) => {
   t.regex(outcome, /99 % of requests throttled/);
 });
 
-test("throttled transactions are not also called aborted, rejected or uncanceled", async (t) => {
+test("throttled transactions are not also called aborted, rejected or uncanceled [slow]", async (t) => {
   const { text } = await runCommand(t, throttledTransactions);
   t.regex(text, / served, 391 throttled/);
   t.notRegex(text, /aborted|rejected|none canceled(?! by a conflict)/);
 });
 
-test("interactive transactions are neither reads on the page nor missing from writesServed", async (t) => {
+test("interactive transactions are neither reads on the page nor missing from writesServed [slow]", async (t) => {
   const { page, attempts, measures } = await runCommand(t, "write-skew");
   const transactions = attempts.filter(({ kind }) => kind === "transaction");
   t.is(transactions.length, 411);
@@ -57,7 +57,7 @@ test("interactive transactions are neither reads on the page nor missing from wr
   t.is(measures.writesServed?.value, served / total);
 });
 
-test("writes that are rolled back do not end an outage", async (t) => {
+test("writes that are rolled back do not end an outage [slow]", async (t) => {
   const { code, facts, text, attempts } = await runFile(
     t,
     `systems: [mongodb:w:1+local]
@@ -96,7 +96,7 @@ faults: [{ at: 5s, isolate: c, for: 50s }]`,
   t.regex(outcome, /unavailable for at least (4[5-9]|50)\.\d s on the minority side only/);
 });
 
-test("only the minority side has an outage, at either read level", async (t) => {
+test("only the minority side has an outage, at either read level [slow]", async (t) => {
   const { result, outcome } = await runFile(
     t,
     `systems: [dynamodb:eventual, dynamodb:strong]
@@ -127,7 +127,7 @@ duration: 4s`,
   t.is(facts.minorityOutage?.until, until);
 });
 
-test("increments that were applied twice reach the outcome", async (t) => {
+test("increments that were applied twice reach the outcome [slow]", async (t) => {
   const { outcome, page, attempts } = await runFile(
     t,
     `systems: [dynamodb]
@@ -153,13 +153,13 @@ faults: [{ at: 5s, slow-link: 200ms, between: [leader, followers], for: 10s }]`,
   t.regex(outcome, /unavailable for 9\.76 s.*19\.4 % of requests failed/);
 });
 
-test("stale reads without a fault have the assumed clock error as their cause", async (t) => {
+test("stale reads without a fault have the assumed clock error as their cause [slow]", async (t) => {
   const { outcome, page } = await runFile(t, "systems: [cassandra:QUORUM]\nworkload: { keys: 10 }");
   for (const text of [outcome, page])
     t.regex(text, /0\.4 % of reads stale \([^)]*assumed clockError=10ms/);
 });
 
-test("the lost increments of a read-modify-write counter are data loss", async (t) => {
+test("the lost increments of a read-modify-write counter are data loss [slow]", async (t) => {
   const { outcome, text, page, measures, attempts } = await runCommand(
     t,
     "my-table --requests read-then-put --keys 1 --rate 300/s --length 3s",
@@ -181,7 +181,7 @@ test("a harmless outcome that rests on few requests says so", async (t) => {
   for (const text of [outcome, page]) t.regex(text, new RegExp(`● .*only ${total} requests`));
 });
 
-test("a read-modify-write is part of an outage, also next to plain reads", async (t) => {
+test("a read-modify-write is part of an outage, also next to plain reads [slow]", async (t) => {
   const { facts, attempts } = await runFile(
     t,
     `{systems: [dynamodb], workload: {rate: 60/s, keys: 10, requests: {get: 1, read-then-put: 1}},
@@ -192,7 +192,7 @@ test("a read-modify-write is part of an outage, also next to plain reads", async
   t.true(Math.abs(until - from - (gap.until - gap.from)) < 250_000);
 });
 
-test("among systems with the same tone, the longest outage leads", async (t) => {
+test("among systems with the same tone, the longest outage leads [slow]", async (t) => {
   const { outcome, text } = await runFile(
     t,
     `{systems: [dynamodb, mongodb], workload: {rate: 20/s}, faults: [{at: 2s, crash: leader}], duration: 20s}`,
@@ -201,7 +201,7 @@ test("among systems with the same tone, the longest outage leads", async (t) => 
   t.regex(text, /From 2 s to 20 s, the leader/);
 });
 
-test("a write that a resumed primary acknowledges too late is not lost", async (t) => {
+test("a write that a resumed primary acknowledges too late is not lost [slow]", async (t) => {
   const { facts, attempts } = await runFile(
     t,
     `{systems: ["mongodb:w:1+local"], workload: {rate: 40/s, keys: 20, requests: add-one},

@@ -53,7 +53,7 @@ for (const system of [
   "mongodb:w:1+eventual",
   "postgres:local+eventual",
 ])
-  test(`every stale read of a worker without think time is found on ${system}`, async (t) => {
+  test(`every stale read of a worker without think time is found on ${system} [slow]`, async (t) => {
     const run = await runOneWorker(
       createTestCli(t),
       system,
@@ -70,7 +70,7 @@ for (const system of [
     t.true(broken.some(({ reason }) => reason?.startsWith(`${stale} of `)));
   });
 
-test("check and export keep the order, and a history without it still replays", async (t) => {
+test("check and export keep the order, and a history without it still replays [slow]", async (t) => {
   const cli = createTestCli(t);
   const run = await runOneWorker(cli, "dynamodb", { reads: "eventual" });
   const [folder, claimed] = [join(cli.directory, "run"), join(cli.directory, "claimed.jsonl")];
@@ -118,7 +118,7 @@ test("check and export keep the order, and a history without it still replays", 
   t.is((await cli.type("check", claimed)).code, 0);
 });
 
-test("the write of a read-modify-write follows its read", async (t) => {
+test("the write of a read-modify-write follows its read [slow]", async (t) => {
   const run = await runOneWorker(createTestCli(t), "dynamodb", { requests: "put-if-unchanged" });
   t.is(run.code, 0);
   const lengths = run.cases[0]!.attempts.map(({ firstLine, lastLine }) => lastLine - firstLine);

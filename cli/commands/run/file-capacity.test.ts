@@ -26,7 +26,7 @@ duration: 1s
 systems: `;
 const flags = "--wcu 100 --start in-service --rate 300/s --writes 1 --keys 100";
 
-test("a table that lives on burst capacity gets the answer of my-table", async (t) => {
+test("a table that lives on burst capacity gets the answer of my-table [slow]", async (t) => {
   const { directory, run, json } = withFile(t, `${burst}[dynamo, dynamodb]`);
   const { capacity, outcome } = await json("run a.yaml --jobs 1");
   t.is(capacity.sentence, (await json(`run my-table ${flags} --length 1s`)).capacity.sentence);
@@ -59,7 +59,7 @@ test("throttling is as severe as in my-table, and a fault is no lack of capacity
   });
 });
 
-test("plan and advise read a scenario file, and name what they leave out", async (t) => {
+test("plan and advise read a scenario file, and name what they leave out [slow]", async (t) => {
   const { json } = withFile(
     t,
     `${burst}[mongodb, dynamodb]\nsettings: { burstSeconds: 100 }\nfaults: [{ at: 0.5s, crash: follower }]`,
@@ -114,7 +114,7 @@ test("throttling does not start before the spike that causes it", async (t) => {
   t.is(start, Math.round(cases[0].facts.incidents[0].from / 1e4) / 100);
 });
 
-test("a plan misses its target if any case does", async (t) => {
+test("a plan misses its target if any case does [slow]", async (t) => {
   const { run, json } = withFile(
     t,
     `systems: dynamodb
@@ -140,7 +140,7 @@ for (const split of [
   "phases: { one: { until: 1s }, two: { until: 2s } }",
   "phases: { quiet: { until: 1s, rate: 1/s }, busy: {} }",
 ]) {
-  test(`burst capacity hides no overload with ${split}`, async (t) => {
+  test(`burst capacity hides no overload with ${split} [slow]`, async (t) => {
     const { run, json } = withFile(t, overloaded + split);
     const { outcome, capacity } = await json("run a.yaml");
     t.is(outcome.tone, "degraded");
@@ -156,7 +156,7 @@ for (const split of [
   });
 }
 
-test("a comparison has the capacity answer of a run", async (t) => {
+test("a comparison has the capacity answer of a run [slow]", async (t) => {
   const { run } = withFile(t, overloaded.replace("dynamodb", "[dynamodb, postgres]"));
   const compare = async (flags: string) =>
     (await run(`compare a.yaml ${flags} --jobs 1 --no-report`)).out;
@@ -164,7 +164,7 @@ test("a comparison has the capacity answer of a run", async (t) => {
   t.regex(await compare("--seeds 1..2"), /▲.*cannot sustain/);
 });
 
-test("a closed loop on burst capacity says so, and has an unknown capacity answer", async (t) => {
+test("a closed loop on burst capacity says so, and has an unknown capacity answer [slow]", async (t) => {
   const text = overloaded.replace("rate: 10/s", "workers: 1, thinkTime: 500ms");
   const { run, json } = withFile(t, text);
   const outcome = { tone: "degraded", label: "Available, but the load relied on burst capacity" };
@@ -174,7 +174,7 @@ test("a closed loop on burst capacity says so, and has an unknown capacity answe
   t.regex((await run("run a.yaml --max-throttled 1%")).err, /a plan needs a request rate/);
 });
 
-test("a file takes the targets, the bill and the advice of my-table", async (t) => {
+test("a file takes the targets, the bill and the advice of my-table [slow]", async (t) => {
   const { run, json } = withFile(t, overloaded);
   const same = "my-table --wcu 2 --start in-service --rate 10/s --writes 1 --length 2s";
   const [file, flags] = [await json("run a.yaml --bill"), await json(`run ${same} --bill`)];

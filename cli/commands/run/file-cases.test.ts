@@ -11,7 +11,7 @@ const file = {
   metrics: ["failovers"],
 };
 
-test("every command runs a file's cases", async (t) => {
+test("every command runs a file's cases [slow]", async (t) => {
   const { directory, type } = createTestCli(t);
   writeFileSync(join(directory, "f.json"), JSON.stringify(file));
   const command = (line: string) => type(...line.split(" "));

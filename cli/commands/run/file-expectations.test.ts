@@ -18,7 +18,7 @@ faults: [{ at: 5s, crash: leader, for: 15s }]
 duration: 30s
 expect: { maxOutage: 2s }`;
 
-test("an unmet expectation fails with every flag", async (t) => {
+test("an unmet expectation fails with every flag [slow]", async (t) => {
   const type = withFile(t, gate);
   for (const flags of [
     "--rate 10/s",
@@ -45,7 +45,7 @@ test("an unmet expectation fails with every flag", async (t) => {
     t.is((await type(`${command} a.yaml --seeds 1..2 --rate 10/s --jobs 1`)).code, 1, command);
 });
 
-test("an expectation that a run cannot evaluate makes it unknown", async (t) => {
+test("an expectation that a run cannot evaluate makes it unknown [slow]", async (t) => {
   const brief = "workload: { rate: 10/s }\nduration: 2s\nsystems:";
   for (const [file, flags, reason] of [
     [gate, "--length 3s", /before the last fault/],

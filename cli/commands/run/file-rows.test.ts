@@ -32,7 +32,7 @@ duration: 3s`,
   t.regex(text, /outcome: .*throttled \((?=[^)]* of 6 WCU)(?=[^)]* of 4 RCU)/);
 });
 
-test("a GSI that cannot keep up is a warning of back pressure", async (t) => {
+test("a GSI that cannot keep up is a warning of back pressure [slow]", async (t) => {
   const { text } = await run(
     t,
     `systems: dynamodb
@@ -66,7 +66,7 @@ duration: 2s`,
   t.regex(text, /increments none found to be applied twice/);
 });
 
-test("every Region's lag is shown, even if the rows must be shortened", async (t) => {
+test("every Region's lag is shown, even if the rows must be shortened [slow]", async (t) => {
   const { text } = await run(
     t,
     `systems: dynamodb
@@ -78,7 +78,7 @@ duration: 3s`,
   for (const region of "abcd") t.regex(text, new RegExp(`to ${region}: [^;]*max \\d`));
 });
 
-test("a Region that was in the majority and then isolated is described as isolated", async (t) => {
+test("a Region that was in the majority and then isolated is described as isolated [slow]", async (t) => {
   const { text } = await run(
     t,
     `systems: dynamodb
@@ -90,7 +90,7 @@ duration: 15s`,
   t.regex(text, /minority side b, at 8 s: served 0 % of/);
 });
 
-test("throttling while a GSI catches up is not the cause of its lag", async (t) => {
+test("throttling while a GSI catches up is not the cause of its lag [slow]", async (t) => {
   const { text } = await run(
     t,
     `systems: dynamodb
@@ -103,7 +103,7 @@ duration: 15s`,
   t.regex(text, /lagged by up to [\d.]+ s(?! \(the GSI was throttled)/);
 });
 
-test("increments that another Region overwrote count as lost", async (t) => {
+test("increments that another Region overwrote count as lost [slow]", async (t) => {
   const { text, code } = await run(
     t,
     `systems: dynamodb
@@ -115,7 +115,7 @@ expect: {metrics: {lostIncrements: {min: 5}}}`,
   t.is(code, 0, text);
 });
 
-test("the header says what dynamodb is, and what the other databases lack", async (t) => {
+test("the header says what dynamodb is, and what the other databases lack [slow]", async (t) => {
   t.notRegex((await run(t, "systems: dynamodb\nduration: 1s")).text, /on-demand/);
   const plain = await run(t, "systems: dynamodb\nduration: 1s", "--verbose");
   t.regex(
@@ -206,7 +206,7 @@ faults: [{at: 2s, priorities: [a, b, c], delay: 20ms, for: 4s}]`,
 ];
 
 for (const [title, file, ...expected] of wordings) {
-  test(`${title}`, async (t) => {
+  test(`${title} [check]`, async (t) => {
     const { text } = await run(t, `${file}\nduration: 8s`);
     for (const pattern of expected) t.regex(text, pattern);
   });

@@ -14,7 +14,7 @@ const record = async (text: string, isRecorded = false) =>
 const layout = { paint: plainPaint, width: 100, showsPrice: false };
 const index = (name: string): string => `{name: by-${name}, partitionKey: ${name}, partitions: 1}`;
 
-test("the table of several systems has the throttled requests, and a dash for the lag that a database lacks", async (t) => {
+test("the table of several systems has the throttled requests, and a dash for the lag that a database lacks [slow]", async (t) => {
   const { result } = await record(`systems: [dynamodb, postgres]
 table: {maxWcu: 1, indexes: [${index("state")}]}
 workload: {rate: 30/s, writes: 1}
@@ -36,7 +36,7 @@ duration: 1s`);
   t.regex(full, /by-b: p50 .*by-a: p50 .*by-d: p50 /s);
 });
 
-test("a fault that shows only in a GSI's lag opens the report with that lag over time", async (t) => {
+test("a fault that shows only in a GSI's lag opens the report with that lag over time [slow]", async (t) => {
   const { result, cases } = await record(
     `systems: dynamodb
 table: {partitions: 1, indexes: [${index("state")}]}

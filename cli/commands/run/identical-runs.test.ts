@@ -40,14 +40,14 @@ for (const [command, page] of [
   ["compare --seed 1 --jobs 1 --out out", "report.html"],
   ["compare --seeds 1..2 --jobs 1 --out out", "report.html"],
 ] as const) {
-  test(`${command} names the key in which identical cases differ`, async (t) => {
+  test(`${command} names the key in which identical cases differ [check]`, async (t) => {
     const { text, readPage } = await runCommand(t, command, levels);
     t.regex(text, warning);
     t.true(warning.test(readPage(page)));
   });
 }
 
-test("a study names the values whose runs were identical, and no other", async (t) => {
+test("a study names the values whose runs were identical, and no other [slow]", async (t) => {
   const command = "run --seeds 1..2 --jobs 1 --vary eventualReadLevel=ONE,TWO";
   const { text } = await runCommand(t, command, "");
   t.notRegex((await runCommand(t, `${command} --reads eventual`, "")).text, anyWarning);
@@ -89,7 +89,7 @@ for (const [difference, command, keys, system] of [
   });
 }
 
-test("an unchanged built-in scenario has no warning, and its table marks what its notes mark", async (t) => {
+test("an unchanged built-in scenario has no warning, and its table marks what its notes mark [slow]", async (t) => {
   const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
   const { type } = createTestCli(t).with({ scenarios });
   const command = "run dns-outage-of-2025 --seed 3 --no-report".split(" ");

@@ -14,7 +14,7 @@ test("a small run has no notice of its size, even in a folder with a large file"
   t.notRegex(out + err, /This run wrote/);
 });
 
-test("a run that writes over 50 MB says so and mentions --report-only", async (t) => {
+test("a run that writes over 50 MB says so and mentions --report-only [slow]", async (t) => {
   const { type, directory } = createCatalogCli(t);
   const command = "run healthy-day --rate 4000/s --length 10s --trace-all --json --out large";
   const { out, err } = await type(...command.split(" "));

@@ -10,7 +10,7 @@ duration: 12s
 seed: 1
 `;
 
-test("run, a search and compare say how late a recovery was", async (t) => {
+test("run, a search and compare say how late a recovery was [slow]", async (t) => {
   const { type } = createUser(t, { "a.yaml": file });
   for (const command of ["run --no-report", "sweep --seeds 1..1", "compare --no-report"]) {
     const { out } = await type(`${command} a.yaml --jobs 1`);

@@ -14,7 +14,7 @@ async function run(t: ExecutionContext, lines: readonly string[], ...flags: read
   return { code, text: out.replace(/\s+/g, " ") };
 }
 
-test("an outage that never ends meets no limit", async (t) => {
+test("an outage that never ends meets no limit [slow]", async (t) => {
   for (const system of ["dynamodb", "mongodb"]) {
     const file = [
       `systems: ${system}`,
@@ -31,7 +31,7 @@ test("an outage that never ends meets no limit", async (t) => {
   }
 });
 
-test("a zone whose only workers hang has an outage", async (t) => {
+test("a zone whose only workers hang has an outage [slow]", async (t) => {
   const { code, text } = await run(t, [
     "systems: dynamodb",
     "client: {timeout: 1min}",
@@ -44,7 +44,7 @@ test("a zone whose only workers hang has an outage", async (t) => {
   t.regex(text, /Writes unavailable for at least 32\.0 s in zone b/);
 });
 
-test("throttling does not hide the loss of a quorum", async (t) => {
+test("throttling does not hide the loss of a quorum [slow]", async (t) => {
   const { code, text } = await run(t, [
     "systems: dynamodb",
     "table: {wcu: 5}",
@@ -58,7 +58,7 @@ test("throttling does not hide the loss of a quorum", async (t) => {
   t.regex(text, /writes unavailable for 11\.1 s to 14\.5 s/);
 });
 
-test("a harmless clock offset does not shorten an outage", async (t) => {
+test("a harmless clock offset does not shorten an outage [slow]", async (t) => {
   for (const harmless of ["", "{at: 13s, clock-offset: driver-c, by: 1ms, for: 1s}"]) {
     const { code, text } = await run(t, [
       "systems: mongodb:w:1+local",
@@ -72,7 +72,7 @@ test("a harmless clock offset does not shorten an outage", async (t) => {
   }
 });
 
-test("clients that reach no server have the only outage, and are no majority", async (t) => {
+test("clients that reach no server have the only outage, and are no majority [slow]", async (t) => {
   const { text } = await run(t, [
     "systems: dynamodb",
     "client: {timeout: 2min}",
@@ -95,7 +95,7 @@ test("each network partition has its own rows", async (t) => {
   t.regex(text, /one side zone c, at 12 s: served 0 %/);
 });
 
-test("a study measures the outage of one Region at any rate", async (t) => {
+test("a study measures the outage of one Region at any rate [slow]", async (t) => {
   const file = [
     "systems: cassandra:LOCAL_QUORUM",
     "topology: {regions: [east, west, north]}",
@@ -113,7 +113,7 @@ test("a study measures the outage of one Region at any rate", async (t) => {
   );
 });
 
-test("the nines count every outage, and are shown only on request", async (t) => {
+test("the nines count every outage, and are shown only on request [slow]", async (t) => {
   const file = [
     "systems: dynamodb",
     "workload: {rate: 30/s, writes: 100%}",
@@ -143,7 +143,7 @@ test("a latency limit counts the requests that failed", async (t) => {
   t.is(await limit("writeLatencyBeforeFaultsP99: {max: 50ms}"), 0);
 });
 
-test("failed writes do not make a longer lease look faster", async (t) => {
+test("failed writes do not make a longer lease look faster [slow]", async (t) => {
   const file = [
     "systems: dynamodb-partition",
     "workload: {rate: 15/s, writes: 100%}",
@@ -156,7 +156,7 @@ test("failed writes do not make a longer lease look faster", async (t) => {
   t.notRegex(text, /−|p99 fell/);
 });
 
-test("a lag that only the final healing ended has no upper bound", async (t) => {
+test("a lag that only the final healing ended has no upper bound [slow]", async (t) => {
   const limit = async (fault: string, ...flags: readonly string[]) => {
     const file = [
       "systems: dynamodb",
@@ -176,7 +176,7 @@ test("a lag that only the final healing ended has no upper bound", async (t) => 
   t.is(await limit("at: 1s, slow-link: 10ms, between: [a, b]"), 0);
 });
 
-test("a backlog that only the final healing drained has no upper bound", async (t) => {
+test("a backlog that only the final healing drained has no upper bound [slow]", async (t) => {
   for (const bound of ["streamBacklogAge: {max: 1s}", "indexBacklogAtEnd: {max: 0}"]) {
     const file = [
       "systems: dynamodb",
@@ -191,7 +191,7 @@ test("a backlog that only the final healing drained has no upper bound", async (
   }
 });
 
-test("a repair that the final healing cut short has no upper bound", async (t) => {
+test("a repair that the final healing cut short has no upper bound [slow]", async (t) => {
   const limit = (duration: string, max: string) =>
     run(t, [
       "systems: dynamodb",
@@ -207,7 +207,7 @@ test("a repair that the final healing cut short has no upper bound", async (t) =
   t.is((await limit("7s", "3s")).code, 1);
 });
 
-test("a split brain that lasts until the final healing has no upper bound", async (t) => {
+test("a split brain that lasts until the final healing has no upper bound [slow]", async (t) => {
   const limit = async (duration: string) => {
     const { text } = await run(
       t,
@@ -225,7 +225,7 @@ test("a split brain that lasts until the final healing has no upper bound", asyn
   t.regex(await limit("15s"), /splitBrainDuration \d/);
 });
 
-test("the longest wait has no upper bound if the end of the workload cuts it off", async (t) => {
+test("the longest wait has no upper bound if the end of the workload cuts it off [slow]", async (t) => {
   const file = [
     "systems: dynamodb",
     "workload: {rate: 100/s, writes: 100%}",

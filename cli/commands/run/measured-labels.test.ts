@@ -24,7 +24,7 @@ faults: [{ at: 1s, crash: leader }]
 duration: 4s
 expect: { metrics: { availability: { min: 1 } } }`;
 
-test("expectations, comparisons, studies and pages name the run's deadline", async (t) => {
+test("expectations, comparisons, studies and pages name the run's deadline [slow]", async (t) => {
   const { run, type, folder, read } = createFile(t, limited);
   t.regex((await run("--no-report")).out, /✖ served within 1\ss +at least 100 % .* failed/);
   const timeout = ["--set", "client.timeout=300ms"];
@@ -50,7 +50,7 @@ test("the outcome and the requests use the same word for a read level", async (t
   t.regex(formatOperation(get), /: eventual /);
 });
 
-test("a failure rate counts each seed once", async (t) => {
+test("a failure rate counts each seed once [slow]", async (t) => {
   const { type } = createFile(t, limited);
   const sweep = async (...flags: string[]) =>
     JSON.parse((await type("sweep", ...flags, "--json")).out);
@@ -66,7 +66,7 @@ test("a failure rate counts each seed once", async (t) => {
     t.notRegex(text, /confidence|too few|median|worst seed|1 to 1|of 1 seed/i);
 });
 
-test("provisioned cost and utilization follow the table's capacity", async (t) => {
+test("provisioned cost and utilization follow the table's capacity [slow]", async (t) => {
   const measure = async (table: string, more = "") => {
     const { run } = createFile(
       t,
@@ -100,7 +100,7 @@ test("provisioned cost and utilization follow the table's capacity", async (t) =
   t.true(onDemand("provisionedToOnDemandCostRatio") > 0);
 });
 
-test("--reads strong is rejected for a file's GSI, and applies to its LSI", async (t) => {
+test("--reads strong is rejected for a file's GSI, and applies to its LSI [slow]", async (t) => {
   const withIndex = (keys: string) =>
     createFile(
       t,

@@ -34,7 +34,7 @@ for (const [command, label] of [
   ["index-back-pressure --main-only", /throttled [\d.]+ % of writes/],
   ["my-table --wcu 5 --rate 100/s:3s --writes 1", /^No: [\d.]+ % of requests throttled$/],
 ] as const) {
-  test(`no check mark stands next to the harm in ${command}`, async (t) => {
+  test(`no check mark stands next to the harm in ${command} [slow]`, async (t) => {
     const { type, directory } = createTestCli(t).with({ scenarios });
     const { out, code } = await type(
       "run",
@@ -69,7 +69,7 @@ for (const [command, label] of [
   });
 }
 
-test("a seed range with predicted data loss gets no check mark", async (t) => {
+test("a seed range with predicted data loss gets no check mark [slow]", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
   const { out } = await type("run", "dynamo-resurrected-key", "--seeds", "1..2", "--verbose");
   t.regex(out, /acknowledged-writes-survive +broken .*\s+as predicted\n/);

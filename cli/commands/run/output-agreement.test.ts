@@ -238,7 +238,7 @@ async function checkDraws(t: ExecutionContext, kinds: readonly fc.Arbitrary<Draw
   return sums;
 }
 
-test("all outputs agree with the history about throttled, failed and lost requests", async (t) => {
+test("all outputs agree with the history about throttled, failed and lost requests [slow]", async (t) => {
   const sums = await checkDraws(
     t,
     [
@@ -255,7 +255,7 @@ test("all outputs agree with the history about throttled, failed and lost reques
   for (const name of ["served", "throttled", "failed", "lost"]) t.true(sums[name]! > 0, name);
 });
 
-test("all outputs agree with the history for every database, request type and fault", async (t) => {
+test("all outputs agree with the history for every database, request type and fault [slow]", async (t) => {
   const plain = ["get=1,put=1", "put"];
   const basic = [...plain, "read-then-put"];
   const all = [...basic, "add-one", "transact-put", "transact-add-one"];
@@ -323,7 +323,7 @@ const comparedFiles = {
 };
 
 for (const [title, { file, nonzero }] of Object.entries(comparedFiles)) {
-  test(`run and compare report the same figures for ${title}`, async (t) => {
+  test(`run and compare report the same figures for ${title} [slow]`, async (t) => {
     const scenario = { workload: { rate: "20/s" }, duration: "20s", ...file };
     const cli = createCatalogCli(t, { "both.json": JSON.stringify(scenario) });
     for (const seed of ["1", "2"]) {

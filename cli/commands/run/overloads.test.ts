@@ -34,7 +34,7 @@ for (const line of [
   "compare a.yaml --seed 1",
   "compare a.yaml --seeds 2",
 ])
-  test(`${line} says that a met limit cannot last`, async (t) => {
+  test(`${line} says that a met limit cannot last [slow]`, async (t) => {
     const { code, text, readPage } = await withFile(t, gate)(line);
     t.is(code, 0, text);
     t.regex(
@@ -45,7 +45,7 @@ for (const line of [
     t.true(readPage().includes("A duration of 80s would"));
   });
 
-test.serial("a property warns once, also if its draws have different limits", (t) => {
+test.serial("a property warns once, also if its draws have different limits [slow]", (t) => {
   const { warn } = console;
   const lines: string[] = [];
   console.warn = (line) => lines.push(line);
@@ -59,7 +59,7 @@ test.serial("a property warns once, also if its draws have different limits", (t
   t.is(lines.join("\n").match(/cannot last: GSI by-day/g)?.length, 1);
 });
 
-test("a topic states an overload that its run is too short to show", async (t) => {
+test("a topic states an overload that its run is too short to show [slow]", async (t) => {
   const run = withFile(t);
   t.regex(
     (await run("run hot-partition-throttling --set rate=22/s --seed 1")).text,
@@ -71,7 +71,7 @@ test("a topic states an overload that its run is too short to show", async (t) =
   );
 });
 
-test("the sustained share of gsi-lag is that of a long run", async (t) => {
+test("the sustained share of gsi-lag is that of a long run [slow]", async (t) => {
   const run = withFile(t);
   const { text } = await run("run gsi-lag --seed 7");
   const [, stated] = /a shortened queue.*Under a lasting load, it throttles ([\d.]+)/.exec(text)!;
@@ -80,7 +80,7 @@ test("the sustained share of gsi-lag is that of a long run", async (t) => {
   t.true(Math.abs(100 * (1 - served / total) - Number(stated)) < 5, `${served} of ${total}`);
 });
 
-test("a last rate continues in the capacity answer only if it has no end", async (t) => {
+test("a last rate continues in the capacity answer only if it has no end [slow]", async (t) => {
   const run = (last: string) =>
     withFile(t, {
       table: { wcu: 100 },
@@ -93,7 +93,7 @@ test("a last rate continues in the capacity answer only if it has no end", async
   t.is((await run("15/s:5s")).code, 0);
 });
 
-test("a stuck consumer is not the table's fault", async (t) => {
+test("a stuck consumer is not the table's fault [slow]", async (t) => {
   const run = withFile(t, {
     table: { stream: true, function: "fails-on=key-1" },
     workload: { rate: "5/s", writes: 1, keys: 5 },
@@ -118,7 +118,7 @@ test("a consumer that gets stuck in a finite job is not the table's fault either
   t.notRegex((await run("compare a.yaml --seed 1")).text, /not yet/i);
 });
 
-test("a fault matrix states an overload, and also the fault that breaks a limit", async (t) => {
+test("a fault matrix states an overload, and also the fault that breaks a limit [slow]", async (t) => {
   const run = (expect: object) =>
     withFile(t, { ...gate, workload: { ...gate.workload, rate: 14 }, duration: "8s", expect })(
       "run a.yaml --seed 1 --faults each --jobs 1",

@@ -31,7 +31,7 @@ function withFiles(t: ExecutionContext, files: Record<string, string> = {}) {
 const listMatches = (text: string, pattern: RegExp) =>
   [...text.matchAll(pattern)].map(([, it]) => it);
 
-test("a section has the columns that differ, and a chart for each case of the answer", async (t) => {
+test("a section has the columns that differ, and a chart for each case of the answer [slow]", async (t) => {
   const cases = `systems: dynamodb
 workload: { rate: 20/s, reads: strong }
 duration: 4s
@@ -56,7 +56,7 @@ answer:
   t.regex(second!, /<svg class="chart"/);
 });
 
-test("the terminal and the page have the same columns", async (t) => {
+test("the terminal and the page have the same columns [slow]", async (t) => {
   const { run, read } = withFiles(t, {
     "a.yaml": `${healthy}metrics: [writeLatencyP99]
 cases: [{ name: crash, faults: [{ at: 100ms, crash: leader, for: 800ms }] }, { name: calm }]`,
@@ -74,7 +74,7 @@ cases: [{ name: crash, faults: [{ at: 100ms, crash: leader, for: 800ms }] }, { n
   }
 });
 
-test("the page has no absolute path, even inside a link", async (t) => {
+test("the page has no absolute path, even inside a link [slow]", async (t) => {
   const { run, read, path } = withFiles(t, { "b.yaml": healthy });
   writeFileSync(path("a.yaml"), `# From ${path("b.yaml")}\n${healthy}`);
   await run(path("a.yaml"), path("b.yaml"));
@@ -84,7 +84,7 @@ test("the page has no absolute path, even inside a link", async (t) => {
     t.false(read().includes(spelling));
 });
 
-test("the playground is written only for files that it can run unchanged", async (t) => {
+test("the playground is written only for files that it can run unchanged [slow]", async (t) => {
   const { run, read, path } = withFiles(t, {
     "a.yaml": healthy,
     "b.yaml": `${healthy}table: table.json`,

@@ -80,7 +80,7 @@ for (const [name, rate] of [
   ["hot-partition-throttling", "10/s"],
   ["rate.yaml", "40/s"],
 ] as const)
-  test(`a rerun of ${name} has the section that the command line writes`, async (t) => {
+  test(`a rerun of ${name} has the section that the command line writes [slow]`, async (t) => {
     const { writeOverview } = openCli(t);
     const { html } = await writeOverview(name, "other.yaml");
     const changed = await writeOverview(name, "other.yaml", "--set", `rate=${rate}`);
@@ -92,7 +92,7 @@ for (const [name, rate] of [
     t.notRegex(section, /href="(?!#|data:|playground)/);
   });
 
-test("the file that a rerun offers repeats it without flags", async (t) => {
+test("the file that a rerun offers repeats it without flags [slow]", async (t) => {
   const { writeOverview, getFingerprint, directory } = openCli(t);
   for (const [name, values] of [
     ["gsi-lag", { indexWcu: "5", updates: "synchronous" }],
@@ -166,7 +166,7 @@ test("a changed overview can be reloaded, shared and saved [needs chromium]", as
   t.deepEqual(errors, []);
 });
 
-test("a run has controls only if the page can repeat it", async (t) => {
+test("a run has controls only if the page can repeat it [slow]", async (t) => {
   const { writeOverview } = openCli(t);
   for (const [flags, count] of [
     ["", 2],

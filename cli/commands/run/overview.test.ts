@@ -34,7 +34,7 @@ function withFiles(t: ExecutionContext, files: Record<string, string> = {}) {
   };
 }
 
-test("npm start answers the five topics briefly and writes only pages, and each is brief alone", async (t) => {
+test("npm start answers the five topics briefly and writes only pages, and each is brief alone [slow]", async (t) => {
   const { run, read, has, measure } = withFiles(t);
   const { scripts } = JSON.parse(
     readFileSync(new URL("../../../package.json", import.meta.url), "utf8"),
@@ -63,19 +63,19 @@ test("npm start answers the five topics briefly and writes only pages, and each 
     t.true((await run(`run ${name} --seed 1 --no-report`)).text.split(" ").length <= 450, name);
 });
 
-test("the labels of cp-vs-ap change with the run", async (t) => {
+test("the labels of cp-vs-ap change with the run [slow]", async (t) => {
   const { text } = await withFiles(t).run("run cp-vs-ap --seed 1 --no-report --reads eventual");
   t.regex(text, /DynamoDB \(neither CP nor AP\)/);
 });
 
-test("a comparison of ten databases takes at most 300 words, and names CP and AP", async (t) => {
+test("a comparison of ten databases takes at most 300 words, and names CP and AP [slow]", async (t) => {
   const { out, text } = await withFiles(t).run("compare network-partition --seed 1");
   t.true(text.split(" ").length <= 300, out);
   t.regex(text, /Gave up availability \(CP\) dynamodb .* Gave up consistency \(AP\) dynamo /);
   t.regex(out, /^✖ relational:local/m);
 });
 
-test("several files have the results of their own runs, and the worst verdict", async (t) => {
+test("several files have the results of their own runs, and the worst verdict [slow]", async (t) => {
   const failing = `${healthy}question: <b>?\nexpect: { metrics: { writeLatencyP50: { max: 0.01ms } } }`;
   const { run, read } = withFiles(t, { "a.yaml": healthy, "b.yaml": failing });
   const { code, out } = await run("run a.yaml b.yaml --json --out o");
@@ -102,7 +102,7 @@ test("an invalid scenario or a foreign page stops the command before any run", a
   t.is(read("o/overview.html"), "mine");
 });
 
-test("a baseline on one seed gives a report with the difference, and the files of a study", async (t) => {
+test("a baseline on one seed gives a report with the difference, and the files of a study [slow]", async (t) => {
   const example = new URL("../../../docs/example/isolated-region.yaml", import.meta.url);
   const { run, read, has } = withFiles(t, { "a.yaml": readFileSync(example, "utf8") });
   const { code, text } = await run("run a.yaml --seed 7 --baseline --out o");
@@ -117,14 +117,14 @@ test("a baseline on one seed gives a report with the difference, and the files o
   t.is((await run("replay o/report.html")).code, 0);
 });
 
-test("a file's capacity answer precedes its conclusion", async (t) => {
+test("a file's capacity answer precedes its conclusion [slow]", async (t) => {
   const { out } = await withFiles(t, { "a.yaml": `${healthy}table: { wcu: 1 }` }).run(
     "run a.yaml --no-report",
   );
   t.regex(out, /^capacity answer: No.*\n\noutcome: .*\nverdict: .*\nreplay: .*\n$/m);
 });
 
-test("an even network partition has the same CAP label in a run and a comparison", async (t) => {
+test("an even network partition has the same CAP label in a run and a comparison [slow]", async (t) => {
   const { run } = withFiles(t, {
     "a.yaml": `systems: [cassandra:LOCAL_QUORUM, cassandra:QUORUM]
 topology: { dataCenters: { east: { nodes: 3 }, west: { nodes: 3 } }, roundTrip: 70ms }
@@ -139,7 +139,7 @@ duration: 10s`,
     );
 });
 
-test("an overview names an override, and a study says that a setting changed nothing", async (t) => {
+test("an overview names an override, and a study says that a setting changed nothing [slow]", async (t) => {
   const { run } = withFiles(t, { "a.yaml": healthy, "b.yaml": healthy });
   t.regex(
     (await run("run a.yaml b.yaml --set W=3 --no-report")).text,
@@ -150,7 +150,7 @@ test("an overview names an override, and a study says that a setting changed not
   t.notRegex(text, /Figures for the worst case/);
 });
 
-test("a scorecard shows the longest lag once", async (t) => {
+test("a scorecard shows the longest lag once [slow]", async (t) => {
   const indexed = `${healthy}table: { indexes: [{ partitionKey: status }] }\n`;
   const { run, read } = withFiles(t, {
     "a.yaml": indexed,
@@ -163,7 +163,7 @@ test("a scorecard shows the longest lag once", async (t) => {
   ]);
 });
 
-test("an earlier overview stays while its runs are replaced", async (t) => {
+test("an earlier overview stays while its runs are replaced [slow]", async (t) => {
   const cli = createTestCli(t);
   const command = "run a.yaml b.yaml --seed 1 --verbose --out o".split(" ");
   for (const name of ["a.yaml", "b.yaml"]) writeFileSync(join(cli.directory, name), healthy);
@@ -186,7 +186,7 @@ test("a misspelled system does not hide the errors that depend on it", async (t)
   );
 });
 
-test("clients that overwrite each other do not change the label of a linearizable store", async (t) => {
+test("clients that overwrite each other do not change the label of a linearizable store [slow]", async (t) => {
   const { run } = withFiles(t, {
     "a.yaml": `systems: [dynamodb, dynamodb-partition]
 workload: { rate: 60/s, requests: read-then-put, reads: strong, keys: 1 }
@@ -200,7 +200,7 @@ duration: 6s`,
     );
 });
 
-test("the row of a case that stopped early states a loss that is already known", async (t) => {
+test("the row of a case that stopped early states a loss that is already known [slow]", async (t) => {
   const { run } = withFiles(t, {
     "healthy.yaml": healthy,
     "stops.yaml": `systems: dynamodb

@@ -65,7 +65,7 @@ duration: 1s`,
   t.notRegex(out, /✔|None lost|As the scenario predicts/);
 });
 
-test("the system that loses writes leads, and `lost` says what it counts", async (t) => {
+test("the system that loses writes leads, and `lost` says what it counts [slow]", async (t) => {
   const { out, page, result } = await run(
     t,
     `systems: [dynamodb, "mongodb:w:1+local"]
@@ -83,7 +83,7 @@ duration: 20s`,
   t.notRegex(mongodb, /<dt>(acknowledged writes )?lost<|none lost/);
 });
 
-test("an outage that never ends is a lower bound, and is not drawn as a failover", async (t) => {
+test("an outage that never ends is a lower bound, and is not drawn as a failover [slow]", async (t) => {
   const { out, page } = await run(
     t,
     `systems: [dynamodb]
@@ -95,7 +95,7 @@ duration: 4s`,
   t.true(page.includes(">no writes for at least"));
 });
 
-test("a case's sentence, tile and summary count the same writes", async (t) => {
+test("a case's sentence, tile and summary count the same writes [slow]", async (t) => {
   const { out, page, result } = await run(t, ["write-skew"]);
   const count = result.cases[0].evidence.writesAcknowledged;
   t.true(page.includes(`of ${count} writes`));
@@ -112,7 +112,7 @@ test("a run that throttles reads and writes names both limits", async (t) => {
   t.false(page.includes("Unused capacity saved for bursts"));
 });
 
-test("writes that are acknowledged after the final read were not read back", async (t) => {
+test("writes that are acknowledged after the final read were not read back [slow]", async (t) => {
   const flags = "--wcu 50 --rate 200/s --writes 1 --batch 25 --length 10s --keys 20";
   const { evidence, measures } = (await run(t, ["my-table", ...flags.split(" ")])).result.cases[0];
   t.is(evidence.writesReadBack, measures.writesReadBack.value);
@@ -123,7 +123,7 @@ test("a run that ends before its fault says so", async (t) => {
   t.true(page.includes("no fault occurs before then"));
 });
 
-test("a lost update is reported even if random faults disable its check", async (t) => {
+test("a lost update is reported even if random faults disable its check [slow]", async (t) => {
   const { result } = await run(t, ["repeatable-reads-and-lost-updates", "--faults", "random"]);
   const [postgres, mysql] = result.outcome.cases;
   t.is(postgres.loss.text, "None lost");

@@ -138,7 +138,7 @@ for (const [line, picture, count, file] of pages)
     },
   );
 
-test("only a broken verdict makes the headline red, and each expectation has a row", async (t) => {
+test("only a broken verdict makes the headline red, and each expectation has a row [slow]", async (t) => {
   const { out, html } = await run(t, "run slo.yaml --seed 1");
   t.regex(html, /class="result broken"/);
   t.regex(
@@ -153,13 +153,13 @@ test("only a broken verdict makes the headline red, and each expectation has a r
   t.regex(getOpenText(met.html), /The expectation was met\. .* at most 5 s 1\.97 s ✔ met/);
 });
 
-test("a topic's answer and a table of cases each appear once", async (t) => {
+test("a topic's answer and a table of cases each appear once [slow]", async (t) => {
   const { html } = await run(t, "run leader-election --seed 7");
   t.is(getOpenText(html).split("when the leader crashes").length, 2);
   t.is(html.split('<table class="scorecard').length, 2);
 });
 
-test("a chart has the requests that were still waiting when its axis ended", async (t) => {
+test("a chart has the requests that were still waiting when its axis ended [slow]", async (t) => {
   const recordings = await recordCases({ file: files["two.yaml"], seed: 1 });
   t.is(countDrawnRequests(recordings[1]!).get("still waiting"), 527);
   for (const each of recordings) t.deepEqual([...checkChart(each)], []);
@@ -168,31 +168,31 @@ test("a chart has the requests that were still waiting when its axis ended", asy
   t.regex([...checkChart(incomplete)].join(), /^total: /);
 });
 
-test("a limit that cannot last is explained beside a failed one", async (t) => {
+test("a limit that cannot last is explained beside a failed one [slow]", async (t) => {
   const { out, html } = await run(t, "run lasting.yaml --seed 1");
   const [duration = "none"] = /A duration of \S+ would break it/.exec(out) ?? [];
   t.true(getOpenText(html).includes(duration), out);
 });
 
-test("a study says where bounds leave its limit undecided", async (t) => {
+test("a study says where bounds leave its limit undecided [slow]", async (t) => {
   const { html } = await run(t, "run pause.yaml --vary faults.0.for=500ms,3s --seeds 6");
   t.regex(getOpenText(html), /500ms met on 6 of 6 seeds .* 3s \? undecided on \d of 6 seeds/);
   t.regex(html, /<i class="bound" style/);
 });
 
-test("a matrix has its file's question, and opens with the fault that broke it", async (t) => {
+test("a matrix has its file's question, and opens with the fault that broke it [slow]", async (t) => {
   const text = getOpenText((await run(t, "run ledger.yaml --faults each")).html);
   t.regex(text, /Is the ledger safe\? .* ✖ The expectation failed\. ✖ Crash of storage-a-1/);
   t.regex(text, /survives crash ✖ failed for 1 of \d faults/);
 });
 
-test("a baseline's passes do not contradict the runs with faults", async (t) => {
+test("a baseline's passes do not contradict the runs with faults [slow]", async (t) => {
   const { out } = await run(t, "run rollback.yaml --seeds 2 --baseline");
   t.regex(out, /writes lost on 2 of 2 seeds/i);
   t.notRegex(out, /acknowledged-writes-survive/);
 });
 
-test("faults that end at other times on each database are not called other faults", async (t) => {
+test("faults that end at other times on each database are not called other faults [slow]", async (t) => {
   const text = getOpenText((await run(t, "run restart.yaml --seed 1")).html);
   t.regex(text, /In the other cases, such faults start at the same times\./);
 });

@@ -15,7 +15,7 @@ async function print(t: ExecutionContext, line: string, file = "") {
 const topics = "leader-election quorum-writes cp-vs-ap gsi-lag hot-partition-throttling";
 
 test.serial(
-  "the first page has each answer, its reason and only the topic's columns",
+  "the first page has each answer, its reason and only the topic's columns [check]",
   async (t) => {
     const text = await print(t, `run ${topics} --seed 7`);
     const tables = text.match(/^ {2}case \|.*/gm)!.map((line) => line.trim());
@@ -48,7 +48,7 @@ faults: [{ at: 2s, partition: [a, [b, c]], for: 60s }]
 duration: 64s
 metrics: [longestOutage, staleReads]`;
 
-test.serial("each side has a column, with a range or without a length", async (t) => {
+test.serial("each side has a column, with a range or without a length [check]", async (t) => {
   const second = await print(t, "run f.yaml --seed 2", partition);
   t.regex(second, /case \| write outage, majority side \| write outage, minority side/);
   t.regex(second, /dynamodb \(CP\) \| \d+ ms to 2\.\d+ s \| 59\.\d s/);
@@ -60,7 +60,7 @@ test.serial("each side has a column, with a range or without a length", async (t
 });
 
 test.serial(
-  "an outage says that it was a rollback, and the outcome's symbol covers it",
+  "an outage says that it was a rollback, and the outcome's symbol covers it [check]",
   async (t) => {
     const text = await print(
       t,
@@ -76,14 +76,17 @@ workload: { rate: 10/s }
 faults: [{ at: 2s, crash: leader, for: 30s }]
 duration: 40s`;
 
-test.serial("the default columns show a long wait although no request failed", async (t) => {
-  const text = await print(t, "run f.yaml --seed 1", crash);
-  t.regex(text, /case \| not served \| longest wait \| write outage \| consistency \| lost/);
-  t.regex(text, /mongodb:majority \| none \| [123]\d\.\d s \| 1\d\.\d s/);
-});
+test.serial(
+  "the default columns show a long wait although no request failed [check]",
+  async (t) => {
+    const text = await print(t, "run f.yaml --seed 1", crash);
+    t.regex(text, /case \| not served \| longest wait \| write outage \| consistency \| lost/);
+    t.regex(text, /mongodb:majority \| none \| [123]\d\.\d s \| 1\d\.\d s/);
+  },
+);
 
 test.serial(
-  "a percentile is of served requests, beside the harm that it does not show",
+  "a percentile is of served requests, beside the harm that it does not show [check]",
   async (t) => {
     const text = await print(t, "run f.yaml --seed 1", `${crash}\nmetrics: [writeLatencyP50]`);
     t.regex(text, /case \| write p50 \| not served \| longest wait \| write outage\n/);
@@ -91,7 +94,7 @@ test.serial(
   },
 );
 
-test.serial("chosen metrics never hide lost writes", async (t) => {
+test.serial("chosen metrics never hide lost writes [check]", async (t) => {
   const file = `systems: [dynamodb]
 workload: { rate: 20/s, writes: 80%, keys: 20 }
 faults: [{ at: 1s, partition: [leader, followers], for: 3s }]
@@ -110,14 +113,17 @@ duration: 5s`;
   t.regex(await print(t, "run f.yaml --seed 1", file), /mongodb.* \| unfinished after [34]/);
 });
 
-test.serial("compare names the databases by what they gave up, and omits no problem", async (t) => {
-  const systems = "dynamodb,dynamo,cassandra:ONE,cassandra:QUORUM,mongodb:w:1+local";
-  const text = await print(t, `compare cp-vs-ap --seed 1 --systems ${systems}`);
-  t.regex(text, /Gave up availability \(CP\)\n.*dynamodb .*\n.*cassandra:QUORUM /);
-  t.regex(text, /Gave up consistency \(AP\)\n.*dynamo .*\n.*cassandra:ONE /);
-  t.regex(text, /Gave up both\n✖ mongodb:w:1\+local .* \d+\n/);
-  t.regex(text, /database \|.*stale.*lost/);
-});
+test.serial(
+  "compare names the databases by what they gave up, and omits no problem [check]",
+  async (t) => {
+    const systems = "dynamodb,dynamo,cassandra:ONE,cassandra:QUORUM,mongodb:w:1+local";
+    const text = await print(t, `compare cp-vs-ap --seed 1 --systems ${systems}`);
+    t.regex(text, /Gave up availability \(CP\)\n.*dynamodb .*\n.*cassandra:QUORUM /);
+    t.regex(text, /Gave up consistency \(AP\)\n.*dynamo .*\n.*cassandra:ONE /);
+    t.regex(text, /Gave up both\n✖ mongodb:w:1\+local .* \d+\n/);
+    t.regex(text, /database \|.*stale.*lost/);
+  },
+);
 
 test.serial("the longest wait of interactive transactions is that of a whole one", async (t) => {
   const file = `systems: [postgres]

@@ -24,14 +24,14 @@ for (const command of [
   "compare --seed 1 --no-report --jobs 1",
   "compare --seeds 1..2 --no-report --jobs 1",
 ]) {
-  test(`${command} says how a read preference affects the read level`, async (t) => {
+  test(`${command} says how a read preference affects the read level [check]`, async (t) => {
     const keys = command.includes("--vary") ? "" : lagging;
     t.regex(await runCommand(t, command, keys), usesLocal);
     t.regex(await runCommand(t, `${command} --reads strong`, keys), hasNoEffect);
   });
 }
 
-test("a read preference changes only its own column of a comparison", async (t) => {
+test("a read preference changes only its own column of a comparison [slow]", async (t) => {
   const command = "compare --seed 1 --no-report --jobs 1 --json --systems mongodb,dynamodb";
   const { mongodb, dynamodb } = JSON.parse(await runCommand(t, command, lagging)).systems;
   t.regex(mongodb.setup.readWarnings[0], usesLocal);

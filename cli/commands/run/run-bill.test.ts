@@ -59,7 +59,7 @@ test("each Region of a global table has 25 GB of free storage", async (t) => {
   t.is(cents(line(result, "storage").onDemand), 1);
 });
 
-test("the month follows the configured rate, whichever requests were drawn", async (t) => {
+test("the month follows the configured rate, whichever requests were drawn [slow]", async (t) => {
   for (const flags of ["--seed 1", "--seed 2", "--seed 3", "--length 1ms"]) {
     t.is(cents((await bill(t, `--rate 1/s ${flags}`)).month.onDemand), 0.61, flags);
   }
@@ -84,19 +84,19 @@ test("storage growth is billed", async (t) => {
   t.true(Math.abs(line(result, "storage").onDemand - (added / 2 - 25) * 0.25) < 1.5);
 });
 
-test("a run that a plan cannot model is billed without storage growth", async (t) => {
+test("a run that a plan cannot model is billed without storage growth [slow]", async (t) => {
   const result = await bill(t, "--rate 20/s --length 1s --set admission=static");
   t.deepEqual(result.untold, ["the growth of storage"]);
 });
 
-test("existing data that scans do not read is reported, also with --quiet", async (t) => {
+test("existing data that scans do not read is reported, also with --quiet [slow]", async (t) => {
   const flags = "--stored 100GB --requests scan --rate 1/s --length 2s --quiet";
   t.regex(await run(t, flags), /not scanned +Scans read only the simulated items/);
   t.regex((await bill(t, flags)).untold.join(), /scanning/);
   t.notRegex(await run(t, "--stored 100GB --rate 1/s --length 2s --quiet"), /not scanned/);
 });
 
-test("the free provisioned capacity is named with its value", async (t) => {
+test("the free provisioned capacity is named with its value [slow]", async (t) => {
   const out = await run(t, "--wcu 80 --rate 5/s --length 2s --bill --quiet");
   t.regex(out.replaceAll(/\s+/g, " "), /25 WCU and 25 RCU per Region are not deducted.*\$14\.24/);
 });
@@ -126,7 +126,7 @@ test("the size of an index is billed", async (t) => {
   t.deepEqual(result.untold, []);
 });
 
-test("a large table's bill does not depend on --no-report, and its outage is a lower bound", async (t) => {
+test("a large table's bill does not depend on --no-report, and its outage is a lower bound [slow]", async (t) => {
   const cli = createTestCli(t).with({ scenarios });
   writeFileSync(join(cli.directory, "f.yaml"), "[{ at: 1s, crash: leader }]");
   const flags =

@@ -142,7 +142,7 @@ test("without --seed, each scenario uses the seed from the environment or its ow
   t.deepEqual(seedsOf(await given.type(...words, "--seed", "3")), [3]);
 });
 
-test("with many seeds, checks must hold on all, control runs must fail on one, and metrics show a range", async (t) => {
+test("with many seeds, checks must hold on all, control runs must fail on one, and metrics show a range [slow]", async (t) => {
   const { type } = createTestCli(t);
   const words = ["run", "--claims", "F3", "--seeds", "1..4"];
   const { code, out } = await type(...words);
@@ -158,7 +158,7 @@ test("with many seeds, checks must hold on all, control runs must fail on one, a
   t.is(holds + broken + unknown, 4);
 });
 
-test("nothing is written by default, and --out writes one run folder per scenario", async (t) => {
+test("nothing is written by default, and --out writes one run folder per scenario [slow]", async (t) => {
   const { type, directory } = createTestCli(t);
   await type("run", "--claims", "F3", "--seed", "7", "--quiet");
   t.deepEqual(readdirSync(directory), []);

@@ -63,7 +63,7 @@ for (const [name, command, maxWords] of [
   ["run-file", "failover.yaml --seed 1", 170],
   ["failing", "slo.yaml --seed 1", 240],
 ] as const)
-  test(`${name} matches its snapshot, and has at most ${maxWords} words [golden topics]`, async (t) => {
+  test(`${name} matches its snapshot, and has at most ${maxWords} words [golden topics] [slow]`, async (t) => {
     const out = await run(t, `${command} --report-only --out out`);
     const file = new URL(`golden/${name}.txt`, import.meta.url);
     if (process.env.UPDATE_GOLDEN === "1") writeFileSync(file, out);
@@ -82,7 +82,7 @@ test("a failed run lists every expectation, and --verbose adds definitions and t
   t.regex(verbose, /setup DynamoDB.* 100 keys.*Expected: The metric "write p50"/);
 });
 
-test("a case's note is always printed, and that of a control once it is changed", async (t) => {
+test("a case's note is always printed, and that of a control once it is changed [slow]", async (t) => {
   const listNotes = async (command: string) =>
     (await run(t, `${command} --no-report`)).match(/(?<=^ {2}note {3}).*(caveat|help)\.$/gm);
   for (const command of ["notes.yaml", "notes.yaml --set rate=20/s", "notes.yaml mixed.yaml"])
@@ -99,7 +99,7 @@ test("a limit on outages agrees with the scorecard, and a leaderless case says w
   t.regex(out, /note cassandra:QUORUM: has no leader, so storage-a-1 stands for it/);
 });
 
-test("a study opens with its answer, and after a failure with a row per expectation", async (t) => {
+test("a study opens with its answer, and after a failure with a row per expectation [slow]", async (t) => {
   const study = (flags: string) => run(t, `slo.yaml --no-report --jobs 1 ${flags}`);
   const failed = await study("--seeds 2");
   t.regex(
@@ -121,7 +121,7 @@ test("an overview opens with a file's own answer", async (t) => {
   );
 });
 
-test("a topic's answer has its result, and two equal cases share a row", async (t) => {
+test("a topic's answer has its result, and two equal cases share a row [slow]", async (t) => {
   t.regex(
     await run(t, "cp-vs-ap --seed 7 --set partition=5s --no-report"),
     /consistency\?\nDynamoDB with strong reads /,

@@ -33,7 +33,7 @@ const verdicts = [
 ] as const;
 
 for (const [scenario, code, verdict] of verdicts) {
-  test(`the verdict ${verdict} exits with code ${code}, in text and JSON mode`, async (t) => {
+  test(`the verdict ${verdict} exits with code ${code}, in text and JSON mode [check]`, async (t) => {
     const { type } = createTestCli(t);
     const text = await type("run", scenario, "--seed", "7");
     t.is(text.code, code);
@@ -151,7 +151,7 @@ test("a setting shared by all cases is shown once, before case-specific settings
   t.regex(out, /leaderLease=3s\n.* {10}dynamodb, slow heartbeat: leaderHeartbeatInterval=300ms\n/s);
 });
 
-test("a changed setting changes the run and its hash", async (t) => {
+test("a changed setting changes the run and its hash [slow]", async (t) => {
   const { type } = createTestCli(t);
   const run = async (...more: readonly string[]) =>
     JSON.parse(
@@ -312,7 +312,7 @@ test("a workload cannot replace the workloads of several tenants, and nothing ru
   );
 });
 
-test("an unenforced limit is reported as off and has no effect", async (t) => {
+test("an unenforced limit is reported as off and has no effect [slow]", async (t) => {
   const { type } = createTestCli(t);
   const load = ["--workload", "preset:ycsb-a", "--scale", "0.2"];
   const words = ["run", "all-well", "--seed", "7", "--no-report", ...load];
@@ -336,7 +336,7 @@ test("a preset replaces the scenario's workload", async (t) => {
   t.is(result.cases[0]!.measures.acknowledged!.value, 0);
 });
 
-test("the replay command includes every option that affects the run", async (t) => {
+test("the replay command includes every option that affects the run [slow]", async (t) => {
   const given = ["--workload", "preset:ycsb-c", "--scale", "0.1", "--max-events", "500", "--check"];
   const words = ["run", "all-well", "--seed", "7", "--no-report", ...given];
   const replay = `npx quorate run all-well --seed 7 ${given.join(" ")}`;
@@ -345,7 +345,7 @@ test("the replay command includes every option that affects the run", async (t) 
   t.true((await createTestCli(t).type(...words)).out.endsWith(`\nreplay: ${replay}\n`));
 });
 
-test("a deterministic run passes the determinism check", async (t) => {
+test("a deterministic run passes the determinism check [slow]", async (t) => {
   const { code, out } = await createTestCli(t).type(
     "all-well",
     "--seed",
@@ -405,7 +405,7 @@ test("an existing folder is left unchanged if the run cannot start", async (t) =
   t.false(existsSync(join(directory, "config.json")));
 });
 
-test("the report of a failed run includes the minimal failing run, unless shrinking is disabled", async (t) => {
+test("the report of a failed run includes the minimal failing run, unless shrinking is disabled [slow]", async (t) => {
   const { directory, type } = createTestCli(t);
   const page = () => readFileSync(join(directory, "here", "report.html"), "utf8");
   await type("run", "two-breaks", "--seed", "7", "--out", "here", "--quiet");

@@ -50,7 +50,7 @@ function interruptAt(text: string): Partial<Io> {
   };
 }
 
-test("a pipe gets each answer before the next scenario runs, and the verdict last", async (t) => {
+test("a pipe gets each answer before the next scenario runs, and the verdict last [slow]", async (t) => {
   let log = "";
   const write = (text: string) => void (log += stripVTControlCharacters(text));
   await createFolder(t).run("a.yaml two-cases b.yaml --report-only --jobs 1", {
@@ -68,7 +68,7 @@ test("a pipe gets each answer before the next scenario runs, and the verdict las
   );
 });
 
-test("Ctrl-C keeps the finished answers and folders, and the rest of an earlier overview", async (t) => {
+test("Ctrl-C keeps the finished answers and folders, and the rest of an earlier overview [slow]", async (t) => {
   const { run, list } = createFolder(t);
   const interrupt = () => run("a.yaml b.yaml --report-only", interruptAt("b.yaml"));
   const { code, out } = await interrupt();
@@ -98,7 +98,7 @@ test("an interrupted command fails if a finished scenario has failed", async (t)
   t.regex(out, /^verdict: broken — The run was interrupted after 1 of 2 scenarios\. goes-wrong: /m);
 });
 
-test("the output and the files of several scenarios do not depend on --jobs", async (t) => {
+test("the output and the files of several scenarios do not depend on --jobs [slow]", async (t) => {
   const { run, readAll } = createFolder(t);
   const line = "a.yaml two-cases b.yaml --bill";
   const expected = [await run(`${line} --jobs 1`), readAll()];

@@ -21,7 +21,7 @@ const linearizable =
   "Assumed: linearizable reads (MongoDB's default is local, as in mongodb:local).";
 const strong = "Assumed: strong reads (DynamoDB's default is eventual).";
 
-test("a read outage of plain mongodb comes with the level that causes it", async (t) => {
+test("a read outage of plain mongodb comes with the level that causes it [slow]", async (t) => {
   const file = `topology: { zones: { a: { priority: 5 }, b: { priority: 1 }, c: { arbiter: true } } }
 workload: { rate: 5/s }
 faults: [{ at: 5s, restart: primary, for: 30s }]
@@ -44,7 +44,7 @@ duration: 2s`,
   t.is(line, `MongoDB, 20 requests/s for 2 s. No faults. ${linearizable}`);
 });
 
-test("a failover of plain postgres names Patroni and the synchronous standby", async (t) => {
+test("a failover of plain postgres names Patroni and the synchronous standby [slow]", async (t) => {
   const { line } = await run(
     t,
     `systems: [postgres]
@@ -60,7 +60,7 @@ expect: { holds: acknowledged-writes-survive }`,
   );
 });
 
-test("the manual's workload that reads each write back has stale reads", async (t) => {
+test("the manual's workload that reads each write back has stale reads [slow]", async (t) => {
   const manual = readFileSync(new URL("../../../docs/topics.md", import.meta.url), "utf8");
   const [, keys] = /read each write back at once with `workload: \{ (.*?) \}`/.exec(manual)!;
   const runWorkload = (own: string) =>
@@ -96,7 +96,7 @@ for (const [keys, assumed] of [
   [`systems: ["dynamo:R2W2", dynamodb]\n${rate}`, /^ for DynamoDB: strong reads/],
   [`systems: [dynamodb, "dynamodb:eventual"]\n${rate}`, /^ for dynamodb: strong reads/],
 ] as const)
-  test(`only open choices are assumed: ${collapse(keys)}`, async (t) => {
+  test(`only open choices are assumed: ${collapse(keys)} [check]`, async (t) => {
     const { line } = await run(t, `${keys}\nduration: 1s`);
     t.regex(line.split("Assumed")[1] ?? "", assumed ?? /^$/);
   });
@@ -123,7 +123,7 @@ for (const [command, expected] of [
   ["compare --seeds 1..3", crashLine],
   ["run --faults each", `DynamoDB, 10 requests/s. Each fault lasted 21 s. ${strong}`],
 ] as const)
-  test(`${command} has the same setup line in the terminal and on its page`, async (t) => {
+  test(`${command} has the same setup line in the terminal and on its page [check]`, async (t) => {
     const { line, directory } = await run(t, crash, `${command} --report page.html`);
     t.is(line, expected);
     const { document } = parseHTML(readFileSync(join(directory, "page.html"), "utf8"));
@@ -136,7 +136,7 @@ test("a study with random faults says which seed the line describes", async (t) 
   t.regex(line, /That is seed 4; other seeds differ\.$/);
 });
 
-test("a slow disk comes with the assumption that reads do not use it", async (t) => {
+test("a slow disk comes with the assumption that reads do not use it [slow]", async (t) => {
   const file = (writes: string) => `systems: [cassandra:QUORUM]
 workload: { rate: 20/s, writes: ${writes} }
 faults: [{ at: 0s, slow-disk: storage-a }]

@@ -28,7 +28,7 @@ test("a plan divides strong reads among the Regions that have clients", async (t
   t.regex(await print(t, createStrongFile(20, ", allRegions: false"), "plan"), /needs 21 RCU/);
 });
 
-test("a run does not compare the reads of all Regions with one Region's capacity", async (t) => {
+test("a run does not compare the reads of all Regions with one Region's capacity [slow]", async (t) => {
   const fault = "faults: [{ at: 2s, isolate: us-west-2, for: 6s }]";
   const isolated = await print(t, createStrongFile(20) + fault, "run", 92025);
   t.regex(isolated, /throttling reads at the fallback rate .* about 1\d RCU/);
@@ -37,7 +37,7 @@ test("a run does not compare the reads of all Regions with one Region's capacity
   t.regex(healthy, /capacity answer: Yes\..*outcome: ●/);
 });
 
-test("a yes that depends on retries names the overload", async (t) => {
+test("a yes that depends on retries names the overload [slow]", async (t) => {
   const file = `systems: dynamodb
 table: { partitionKey: id, sortKey: day, indexes: [{ name: by-state, partitionKey: state }], wcu: 10..200, indexWarmRcu: 18000 }
 workload: { rate: 5..30/s, requests: { query: 1, read-then-put: 2, get: 1 }, keys: 200, shards: 4, sortKeys: time, attributes: { state: 3 }, index: by-state, length: 10s }
@@ -63,7 +63,7 @@ for (const [request, access, unit] of [
   ["transact-get", "reads", "RCU"],
   ["transact-put", "writes", "WCU"],
 ]) {
-  test(`a workload of only ${request} names its limit`, async (t) => {
+  test(`a workload of only ${request} names its limit [check]`, async (t) => {
     const file = `systems: dynamodb
 table: { wcu: 20, rcu: 20 }
 workload: { rate: 20/s, requests: { ${request}: 1 }, keys: 200 }
@@ -110,7 +110,7 @@ test("initial items are not counted as acknowledged writes", async (t) => {
   );
 });
 
-test("throttling names a changed capacity, and comes before outages", async (t) => {
+test("throttling names a changed capacity, and comes before outages [slow]", async (t) => {
   const file = `systems: [ { system: dynamodb, label: mine } ]
 table: { ttl: until, wcu: 1, updateTable: 2s:150/50 }
 workload: { rate: 10/s, requests: { delete: 2, transact-add-one: 1 }, itemBytes: 20KB, keys: 3, attributes: { until: 2s } }
@@ -130,7 +130,7 @@ settings: { handOver: false, capacityUpdateDelay: 1s, maxTtlDeletionDelay: 2s, t
   t.regex(out, /writes from zone b unavailable for 3\.72 s/);
 });
 
-test("a slowdown without a troubled write is no outage", async (t) => {
+test("a slowdown without a troubled write is no outage [slow]", async (t) => {
   const file = `systems: [ dynamodb ]
 table: { sortKey: day, regions: [ us-east-1, us-west-2 ], partitions: 1, stored: 25GB }
 workload: { rate: 5..30/s, requests: { add-one: 3, get: 2 }, keys: 200, sortKeys: time, reads: strong }
@@ -157,7 +157,7 @@ faults:
   t.regex(out, /reads unavailable for 10\.7 s to 15\.0 s \(longest of 2 outages, /);
 });
 
-test("two failovers are two read outages, and not a slowdown", async (t) => {
+test("two failovers are two read outages, and not a slowdown [slow]", async (t) => {
   const file = `systems: [ mongodb ]
 workload: { rate: "40/s:2s,10/s", itemBytes: 200B, keys: sequential:40, reads: eventual, clients: 12 }
 duration: 45s
@@ -170,7 +170,7 @@ faults:
   t.notRegex(out, /faults raised/);
 });
 
-test("the outcome gives the share of a failure that affected under half of the requests", async (t) => {
+test("the outcome gives the share of a failure that affected under half of the requests [slow]", async (t) => {
   const file = `systems: [ cassandra ]
 table: { indexes: [ { name: by-state, partitionKey: state, sortKey: total } ], stream: keys-only }
 workload: { rate: 10/s, requests: { transact-add-one: 2, put: 1, put-if-absent: 2 }, keys: 3, items: 0, attributes: { state: zipf:0.99:10 } }

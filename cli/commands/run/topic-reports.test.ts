@@ -32,7 +32,7 @@ const countLabels = ({ markup }: Markup): number =>
       .map((svg) => svg.match(/class="annotation"[^>]*"middle"/g)?.length ?? 0),
   );
 
-test("quorum-writes opens with a write that is acknowledged after two of three disks have it", (t) => {
+test("quorum-writes opens with a write that is acknowledged after two of three disks have it [check]", (t) => {
   const { result, cases, lead } = record(quorumWrites);
   t.is(lead.picture, "animation");
   t.regex(lead.excerpt.markup, /The path of a write.*W=2, one down/s);
@@ -60,7 +60,7 @@ test("quorum-writes opens with a write that is acknowledged after two of three d
   }
 });
 
-test("cp-vs-ap draws every system, and its AP timeouts end once the partition is detected", (t) => {
+test("cp-vs-ap draws every system, and its AP timeouts end once the partition is detected [check]", (t) => {
   const { result, cases, lead, listTexts } = record(cpVsAp);
   t.is(countLabels(lead.content), 2);
   t.regex(listTexts(/"emphasis">(.*?)</g)[0]!, /^0\s% served$/);
@@ -77,7 +77,7 @@ test("cp-vs-ap draws every system, and its AP timeouts end once the partition is
   );
 });
 
-test("gsi-lag has stale queries beside fresh reads, and lanes for the GSI's replicas only", (t) => {
+test("gsi-lag has stale queries beside fresh reads, and lanes for the GSI's replicas only [check]", (t) => {
   const { result, lead, listTexts } = record(gsiLag);
   t.is(countLabels(lead.content), 2);
   t.regex(result.explanation!, /the median, with assumed delays/);

@@ -21,7 +21,7 @@ for (const [name, variation, cases, rejection] of [
   ["gsi-lag", "workload.keys=10,20", 3],
   ["hot-partition-throttling", "workload.shards=1,50", 1, noCapacity],
 ] as const) {
-  test.serial(`${name} works with --system, compare and --vary`, async (t) => {
+  test.serial(`${name} works with --system, compare and --vary [check]`, async (t) => {
     const { type } = createCatalogCli(t);
     const run = (line: string) => type(...`${line} --seed 1 --no-report --jobs 1`.split(" "));
     for (const line of [
@@ -44,7 +44,7 @@ test.serial("a case without throttling says so beside one with throttling", asyn
   t.regex(out, /^ +key in 50 shards +none$/m);
 });
 
-test.serial("a study of the hot key's shards concludes about throttling", async (t) => {
+test.serial("a study of the hot key's shards concludes about throttling [check]", async (t) => {
   const line =
     "run hot-partition-throttling --vary workload.shards=1,4 --seed 1 --no-report --jobs 1";
   const { out } = await createCatalogCli(t).type(...line.split(" "));
@@ -69,7 +69,7 @@ const readTopic = async (name: string): Promise<string> =>
 const listLabels = (run: RunResult) => run.cases.map((each) => getCaseLabel(run, each));
 
 test.serial(
-  "a varied value that replaces the cases' own has one row, also in a copy",
+  "a varied value that replaces the cases' own has one row, also in a copy [check]",
   async (t) => {
     const name = "hot-partition-throttling";
     const run = createTopicCli(t, { "copy.yaml": await readTopic(name) });
@@ -111,18 +111,21 @@ for (const [line, labels, outcome] of [
   ["hot-partition-throttling --shards 4", ["dynamodb"]],
   ["hot-partition-throttling --set workload.shards=4", ["dynamodb"]],
 ] as const) {
-  test.serial(`${line} runs each distinct case once, with a true label and outcome`, async (t) => {
-    const run = createTopicCli(t);
-    const result: RunResult = JSON.parse(await run(`run ${line} --json`));
-    t.deepEqual(listLabels(result), [...labels]);
-    t.is(new Set(result.cases.map(({ fingerprint }) => fingerprint)).size, labels.length);
-    if (outcome) t.regex(result.subject!.clauses[0]!, outcome);
-    else t.is(result.subject, undefined);
-    t.is(result.verdict, "holds");
-  });
+  test.serial(
+    `${line} runs each distinct case once, with a true label and outcome [check]`,
+    async (t) => {
+      const run = createTopicCli(t);
+      const result: RunResult = JSON.parse(await run(`run ${line} --json`));
+      t.deepEqual(listLabels(result), [...labels]);
+      t.is(new Set(result.cases.map(({ fingerprint }) => fingerprint)).size, labels.length);
+      if (outcome) t.regex(result.subject!.clauses[0]!, outcome);
+      else t.is(result.subject, undefined);
+      t.is(result.verdict, "holds");
+    },
+  );
 }
 
-test.serial("cases that differ only in their faults share a baseline", async (t) => {
+test.serial("cases that differ only in their faults share a baseline [check]", async (t) => {
   const run = createTopicCli(t);
   const out = collapseSpaces(await run("run leader-election --baseline"));
   t.deepEqual(out.match(/\w+, no faults/g), ["dynamodb, no faults"]);
@@ -151,33 +154,36 @@ for (const [name, columns] of [
   ["gsi-lag", ["setup of healthy GSI", "underprovisioned GSI"]],
   ["hot-partition-throttling", ["one hot key", "key in 50 shards"]],
 ] as const) {
-  test.serial(`the fault matrix of ${name} has each distinct column once`, async (t) => {
+  test.serial(`the fault matrix of ${name} has each distinct column once [check]`, async (t) => {
     const content = { name, text: await readTopic(name), tables: [] };
     const { cells } = await planMatrix(content, { faults: "each", changes: {}, vary: {} });
     t.deepEqual([...new Set(cells.map(({ column }) => column))], [...columns]);
   });
 }
 
-test.serial("compare sends the workload of the compared case to every database", async (t) => {
-  const file = (keys: string) => `systems: [dynamodb]
+test.serial(
+  "compare sends the workload of the compared case to every database [check]",
+  async (t) => {
+    const file = (keys: string) => `systems: [dynamodb]
 workload: { rate: 5/s }
 duration: 2s
 cases: [{ name: slow }, { name: fast, workload: { rate: 100/s } }]
 ${keys}`;
-  const run = createTopicCli(t, {
-    "headline.yaml": file("headline: fast\ndemonstration: true"),
-    "compared.yaml": file("demonstration: { compared: fast }"),
-  });
-  for (const name of ["headline.yaml", "compared.yaml"]) {
-    const { systems } = JSON.parse(await run(`compare ${name} --systems dynamodb,dynamo --json`));
-    const { cases } = JSON.parse(await run(`run ${name} --system dynamo --json`));
-    t.true(systems.dynamo.facts.requests.total > 150, name);
-    t.true(cases[0].measures.requests.value > 150, name);
-  }
-});
+    const run = createTopicCli(t, {
+      "headline.yaml": file("headline: fast\ndemonstration: true"),
+      "compared.yaml": file("demonstration: { compared: fast }"),
+    });
+    for (const name of ["headline.yaml", "compared.yaml"]) {
+      const { systems } = JSON.parse(await run(`compare ${name} --systems dynamodb,dynamo --json`));
+      const { cases } = JSON.parse(await run(`run ${name} --system dynamo --json`));
+      t.true(systems.dynamo.facts.requests.total > 150, name);
+      t.true(cases[0].measures.requests.value > 150, name);
+    }
+  },
+);
 
 test.serial(
-  "compare sends the rate that it reports, without the AWS SDK's connection limit",
+  "compare sends the rate that it reports, without the AWS SDK's connection limit [check]",
   async (t) => {
     const line = "compare leader-election --systems dynamodb,mongodb:majority --seed 12 --json";
     const { out } = await createCatalogCli(t).type(...`${line} --no-report --jobs 1`.split(" "));
@@ -201,7 +207,7 @@ test.serial("a topic on another database keeps only a connection limit of its ow
   t.is(await port(`${text}\nclient: { maxConnections: 40 }`), 40);
 });
 
-test.serial("the worst run of a study is the one with the most throttling", async (t) => {
+test.serial("the worst run of a study is the one with the most throttling [check]", async (t) => {
   const line = "run hot-partition-throttling --vary workload.itemBytes=50KB,100KB --seeds 1..3";
   const { out } = await createCatalogCli(t).type(...`${line} --no-report --jobs 1`.split(" "));
   t.regex(out, /^worst seed: .* --seed 3 --item-bytes 100KB$/m);

@@ -22,7 +22,7 @@ const readBack = (keys = "") =>
 
 for (const [name, system] of Object.entries({ standby, secondary }))
   for (const check of ["no-stale-reads", "linearizable"])
-    test(`${check} fails on a lagging ${name}, in the run that has no expectation`, async (t) => {
+    test(`${check} fails on a lagging ${name}, in the run that has no expectation [check]`, async (t) => {
       const plain = await run(t, `${system}\n${readBack()}`);
       const judged = await run(t, `${system}\n${readBack()}\nexpect: { holds: ${check} }`);
       t.deepEqual([plain.code, judged.code], [0, 1]);
@@ -59,7 +59,7 @@ for (const [name, system, keys, check] of [
     t.is((await run(t, `${system}\n${readBack(keys)}\nexpect: { holds: ${check} }`)).code, 0);
   });
 
-test("a demonstration's limit applies to --set, whatever the file's own value was", async (t) => {
+test("a demonstration's limit applies to --set, whatever the file's own value was [slow]", async (t) => {
   for (const lease of ["2s", "2100ms"]) {
     const file = `demonstration: true
 systems: dynamodb-partition
@@ -74,7 +74,7 @@ answer: Writes stopped for {longestOutage}.`;
   }
 });
 
-test("a profile from --set replaces the file's delays, but not those from --set", async (t) => {
+test("a profile from --set replaces the file's delays, but not those from --set [slow]", async (t) => {
   const hash = async (settings: string, ...changes: string[]) => {
     const file = `systems: dynamodb
 table: { indexes: [{ name: by-state, partitionKey: state }] }

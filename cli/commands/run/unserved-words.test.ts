@@ -65,7 +65,7 @@ const batches = {
   duration: "4s",
 };
 
-test("a table does not hide the items that successful batches left unprocessed", async (t) => {
+test("a table does not hide the items that successful batches left unprocessed [slow]", async (t) => {
   const cases = [1, 10].map((it) => ({ name: `n${it}`, client: { batchAttempts: it } }));
   const { text, read } = await run(t, JSON.stringify({ ...batches, cases }), "--seed=1", "--out=o");
   t.regex(text, /setup DynamoDB, 130 requests\/s for 4 s/);
@@ -98,7 +98,7 @@ test("a page's numbers say that they count attempts", async (t) => {
   t.regex(read("o/report.html"), /How many attempts succeeded.*Attempts succeeded/s);
 });
 
-test("the oracle accepts these words, and finds a wrong, missing or repeated one", async (t) => {
+test("the oracle accepts these words, and finds a wrong, missing or repeated one [slow]", async (t) => {
   for (const [file, word, wrong] of [
     [failover, "still waiting", "failed"],
     [batches, "left unprocessed", "aborted"],
@@ -119,7 +119,7 @@ test("the oracle accepts these words, and finds a wrong, missing or repeated one
   }
 });
 
-test("a study of the served share says what happened to the rest, and which outage ended", async (t) => {
+test("a study of the served share says what happened to the rest, and which outage ended [slow]", async (t) => {
   const file = withKeys({
     workload: { rate: "20/s", writes: "80%" },
     faults: [{ at: "5s", isolate: "leader" }],

@@ -5,7 +5,7 @@ import type { CaseResult } from "../../../properties/results/run-result.ts";
 import { createResult } from "./sample-result.test-helper.ts";
 import { createCatalogCli, runAndStore } from "./stored-run.test-helper.ts";
 
-test("a loss that the database allows is stated once, and not all blamed on the fault", async (t) => {
+test("a loss that the database allows is stated once, and not all blamed on the fault [slow]", async (t) => {
   const file = new URL("../../../docs/example/isolated-region.yaml", import.meta.url);
   const cli = createCatalogCli(t, { "a.yaml": readFileSync(file, "utf8") });
   const { outcome, out } = await runAndStore(cli, "a.yaml --seed 7");

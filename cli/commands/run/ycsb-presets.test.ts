@@ -11,7 +11,7 @@ async function run(t: ExecutionContext, ...flags: readonly string[]): Promise<st
   return (out + err).replaceAll(/\s+/g, " ");
 }
 
-test("the hottest key of YCSB's workload A fits a partition at 30,000 requests per second", async (t) => {
+test("the hottest key of YCSB's workload A fits a partition at 30,000 requests per second [slow]", async (t) => {
   const preset = await run(t, "--workload", "preset:ycsb-a", "--scale", "30");
   t.regex(preset, /capacity answer: Yes\./);
   t.notRegex(preset, /throttled|cannot sustain|Assumed: [^.]*(rate|writes|keys) /);
@@ -19,7 +19,7 @@ test("the hottest key of YCSB's workload A fits a partition at 30,000 requests p
   t.regex(zipf, /capacity answer: No\./);
 });
 
-test("a plan's worst moment keeps the preset's distribution and requests", async (t) => {
+test("a plan's worst moment keeps the preset's distribution and requests [slow]", async (t) => {
   const flags = ["--workload", "preset:ycsb-f", "--wcu", "10", "--rcu", "10", "--no-report"];
   const { out } = await createTestCli(t).type("plan", ...flags);
   t.regex(out, /--keys scrambled-zipf:0\.99:1000\b/);
@@ -27,7 +27,7 @@ test("a plan's worst moment keeps the preset's distribution and requests", async
   t.regex(out, /--writes 0\.3333 .*--rate 1500\/s/);
 });
 
-test("--duration sets the length of a preset, but not of a request log", async (t) => {
+test("--duration sets the length of a preset, but not of a request log [slow]", async (t) => {
   const { type } = createTestCli(t);
   const flags = ["--workload", "preset:ycsb-c", "--scale", "0.1", "--no-report"];
   t.regex((await type("plan", ...flags, "--duration", "1h")).out, /360,000 requests in 1\sh/);

@@ -52,7 +52,7 @@ async function startServer(t: ExecutionContext, folder: string, ...flags: readon
   return { child, exited, send, readVersion };
 }
 
-test("50 rounds of kill -9 lose no acknowledged write and split no transaction", async (t) => {
+test("50 rounds of kill -9 lose no acknowledged write and split no transaction [slow]", async (t) => {
   const folder = createFolder(t);
   const random = createStreams(1)("kill-test");
   // Each client writes increasing versions of its own item. Large items cause compactions.
@@ -100,7 +100,7 @@ test("50 rounds of kill -9 lose no acknowledged write and split no transaction",
   for (const { id, confirmed } of clients) t.true(confirmed > 25, `${id} made little progress`);
 });
 
-test("SIGHUP stops the server cleanly", async (t) => {
+test("SIGHUP stops the server cleanly [slow]", async (t) => {
   const folder = createFolder(t);
   const { child, exited, readVersion } = await startServer(t, folder, "--seed", "1");
   await readVersion("left", "a");

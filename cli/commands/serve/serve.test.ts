@@ -69,7 +69,7 @@ test("network clients read their own writes until the server shuts down", async 
   );
 });
 
-test("the control endpoint advances the clock, injects faults and reports invalid requests", async (t) => {
+test("the control endpoint advances the clock, injects faults and reports invalid requests [slow]", async (t) => {
   const { url, end, code } = await serve(t);
   const post = async (path: string, body: string): Promise<string> =>
     (await fetch(`${url}/_quorate${path}`, { method: "POST", body })).text();
@@ -120,7 +120,7 @@ test("--keep saves and reloads tables, and deleted tables stay deleted", async (
   await third.code;
 });
 
-test("a second server cannot use the same --keep folder", async (t) => {
+test("a second server cannot use the same --keep folder [slow]", async (t) => {
   const { io, end, code } = await serve(t, "--keep", "kept");
   const second = memoryIo({ directory: io.directory });
   t.is(await main(["serve", "--port", "0", "--keep", "kept"], second), 254);
@@ -150,7 +150,7 @@ test("a write that cannot be saved is not acknowledged, and the server stops wit
   t.is(readFileSync(path, "utf8"), "mine");
 });
 
-test("a script advances the clock on schedule, and an invalid step is reported", async (t) => {
+test("a script advances the clock on schedule, and an invalid step is reported [slow]", async (t) => {
   const { directory, type } = createTestCli(t);
   const write = (steps: unknown): void =>
     writeFileSync(join(directory, "script.json"), JSON.stringify(steps));
@@ -299,7 +299,7 @@ test("with DynamoDB Local's flags, a request that it accepts gets only a warning
   await code;
 });
 
-test("quorate test suggests --lenient, and then passes with a warning", async (t) => {
+test("quorate test suggests --lenient, and then passes with a warning [slow]", async (t) => {
   const options = JSON.stringify({ method: "POST", headers: createTableHeaders });
   const script = `require("http").request(process.env.AWS_ENDPOINT_URL, ${options}, ({ statusCode }) => process.exit(statusCode === 200 ? 0 : 1)).end('${mixedBilling}')`;
   const words = [

@@ -19,7 +19,7 @@ for (const [database, bug, property] of [
   ["mongodb", "transactions-overwrite-what-is-newer", "transactions-serializable"],
   ["relational", "half-a-commit-is-replayed", "relational-servers-converge"],
 ] as const) {
-  test(`a fuzz failure of ${database} becomes a small file that fails only with the bug`, (t) => {
+  test(`a fuzz failure of ${database} becomes a small file that fails only with the bug [slow]`, (t) => {
     const scenario = fuzzScenario(database, fuzzGenerators.get(database)!);
     const changes = { bug };
     for (let seed = 1; seed <= 100; seed += 1) {
@@ -37,7 +37,7 @@ for (const [database, bug, property] of [
     t.fail("no seed found the bug");
   });
 
-  test(`the file format accepts the requests that fuzzing generates for ${database}`, (t) => {
+  test(`the file format accepts the requests that fuzzing generates for ${database} [slow]`, (t) => {
     const scenario = fuzzScenario(database, fuzzGenerators.get(database)!);
     for (let seed = 1; seed <= 30; seed += 1) {
       const { assembled } = prepare(scenario, { seed, changes: {} })[0]!;

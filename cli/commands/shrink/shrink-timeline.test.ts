@@ -16,7 +16,7 @@ async function shrinkFile(t: ExecutionContext, text: string, seed = 1) {
   return { ...shrunk, saved, replay };
 }
 
-test("shrink shows the joins that a failure needs, and drops the others", async (t) => {
+test("shrink shows the joins that a failure needs, and drops the others [slow]", async (t) => {
   const { out, saved, replay } = await shrinkFile(
     t,
     `systems: [cassandra:QUORUM]
@@ -45,7 +45,7 @@ for (const [name, text, seed] of [
   ["a crash", "faults: [{ at: 1s, crash: leader }]", 1],
   ["random faults", "randomFaults: { intensity: 3, kinds: [crash] }", 1],
 ] as const) {
-  test(`a limit that is violated by ${name} is shrunk to one necessary fault`, async (t) => {
+  test(`a limit that is violated by ${name} is shrunk to one necessary fault [slow]`, async (t) => {
     const file = `${gate}${text}\nexpect: { maxOutage: 100ms }`;
     const { code, out, saved, replay } = await shrinkFile(t, file, seed);
     t.is(code, 1);
@@ -57,7 +57,7 @@ for (const [name, text, seed] of [
   });
 }
 
-test("a lower limit is not shrunk to a workload that misses it without the fault", async (t) => {
+test("a lower limit is not shrunk to a workload that misses it without the fault [slow]", async (t) => {
   const fault = "faults: [{ at: 1s, crash: leader }]\nclient: { attempts: 1 }\n";
   const limit = (min: number) =>
     `${gate}${fault}expect: { metrics: { putsPerSecond: { min: ${min} } } }`;

@@ -5,7 +5,7 @@ import { createTestCli } from "../../commands.test-helper.ts";
 
 const wrong = ["shrink", "all-well", "--seed", "1", "--bug", "ack-before-quorum"];
 
-test("a failing seed is shrunk to a file that reproduces it and describes each operation", async (t) => {
+test("a failing seed is shrunk to a file that reproduces it and describes each operation [slow]", async (t) => {
   const { type, directory } = createTestCli(t);
   const { code, out } = await type(...wrong, "--out", "least.json");
   t.is(code, 1);
@@ -27,7 +27,7 @@ test("a failing seed is shrunk to a file that reproduces it and describes each o
   t.is(text("again.json"), text("least.json"));
 });
 
-test("a shrunk scenario passes once its cause is removed", async (t) => {
+test("a shrunk scenario passes once its cause is removed [slow]", async (t) => {
   const { type, directory } = createTestCli(t);
   await type(...wrong, "--out", "least.json");
   const path = join(directory, "least.json");
@@ -43,7 +43,7 @@ test("a shrunk scenario passes once its cause is removed", async (t) => {
   t.true(damaged.err.includes('least.json is invalid: Fault 1: there is no kind "crush"'));
 });
 
-test("a failure that cannot be shrunk is skipped for one that can, and is reported if it was selected", async (t) => {
+test("a failure that cannot be shrunk is skipped for one that can, and is reported if it was selected [slow]", async (t) => {
   const { type } = createTestCli(t);
   const { code, out } = await type("shrink", "two-breaks", "--seed", "1");
   t.is(code, 1);
@@ -59,7 +59,7 @@ test("a seed without failures has nothing to shrink", async (t) => {
   t.is(out, "verdict: holds — no check fails on this seed, so there is nothing to shrink.\n");
 });
 
-test("a failing sweep ends by shrinking its shortest failures", async (t) => {
+test("a failing sweep ends by shrinking its shortest failures [slow]", async (t) => {
   const { type } = createTestCli(t);
   const words = [
     "sweep",
@@ -87,7 +87,7 @@ test("a shortened run is replayed with the same length", async (t) => {
   t.true(out.startsWith("identical — "));
 });
 
-test("pinned draws in an edited file take effect, and invalid ones are reported", async (t) => {
+test("pinned draws in an edited file take effect, and invalid ones are reported [slow]", async (t) => {
   const { type, directory } = createTestCli(t);
   const file = JSON.parse((await type(...wrong, "--json")).out);
   const replay = (change: object) => {
@@ -133,7 +133,7 @@ test("a failure that the injected bug did not cause is reported as such", async 
   t.regex(out, /\nThe check also fails without the injected bug\.\n/);
 });
 
-test("an interrupted shrink writes the smallest failing run so far", async (t) => {
+test("an interrupted shrink writes the smallest failing run so far [slow]", async (t) => {
   const cli = createTestCli(t);
   const interrupted = cli.with({ receivesSignals: true, askedToEnd: async () => {} });
   const { code, out, err } = await interrupted.type(...wrong, "--out", "least.json");

@@ -5,7 +5,7 @@ import { consumer } from "../../../scenarios/engine/testing/consumer.test-helper
 import { createTestCli } from "../../commands.test-helper.ts";
 import { protocolTemplate } from "../new/protocol-template.ts";
 
-test("the terminal, the file, its replay and the page show the same timeline", async (t) => {
+test("the terminal, the file, its replay and the page show the same timeline [slow]", async (t) => {
   const { directory } = consumer(t);
   const forgetful = protocolTemplate("store").replace("of disk.records", "of []");
   writeFileSync(join(directory, "store.mjs"), forgetful);

@@ -12,7 +12,7 @@ import { findLinkProblems, readSitePages } from "./site-links.test-helper.ts";
 
 const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
 
-test("every page of a partial site has the navigation, and every link resolves", async (t) => {
+test("every page of a partial site has the navigation, and every link resolves [slow]", async (t) => {
   const { type, directory } = createTestCli(t);
   const { code, out } = await type("site", "all-well", "goes-wrong", "--out", "pages");
   t.is(code, 0);
@@ -46,7 +46,7 @@ test("the link check finds missing files, missing fragments and repeated IDs", (
   ]);
 });
 
-test("each scenario is simulated once, and only the whole site compares by default", async (t) => {
+test("each scenario is simulated once, and only the whole site compares by default [slow]", async (t) => {
   const all = await readScenarioIndex(memoryIo({ directory: ".", scenarios }));
   const listEmbedded = (names: readonly string[], compare: boolean) =>
     planPages(all, names, compare)
@@ -77,7 +77,7 @@ test("the tour names scenarios and cases that exist", async (t) => {
   }
 });
 
-test("the commands on the front page work", async (t) => {
+test("the commands on the front page work [slow]", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
   for (const { command } of waysToStart) {
     const { code, err } = await type(...command.split(" ").slice(2));

@@ -13,7 +13,7 @@ const released = (name: string): string =>
   fileURLToPath(new URL(`../../test/released/${name}`, import.meta.url));
 const sweep = ["sweep", "all-well", "--seeds", "1..2", "--jobs", "1", "--quiet"];
 
-test("runs and sweeps of all versions are listed, and later results are added", async (t) => {
+test("runs and sweeps of all versions are listed, and later results are added [slow]", async (t) => {
   const { type, directory } = createTestCli(t).with({
     now: () => new Date(Date.UTC(2026, 11, 23, 9, 5)),
   });
@@ -79,7 +79,7 @@ test("a sweep's folder gets its page regenerated", async (t) => {
   t.is(page(), before);
 });
 
-test("an invalid entry is listed with the reason, next to the valid entries", async (t) => {
+test("an invalid entry is listed with the reason, next to the valid entries [slow]", async (t) => {
   const { type, directory } = createTestCli(t);
   await type(...sweep, "--out", "all/good");
   await type(...sweep, "--out", "all/bad");

@@ -37,7 +37,7 @@ test("survives fails with the offending fault, whose file fails alone too [check
   t.is((await run("run a.yaml --faults random --seed 1 --set expect.maxOutage=1h")).code, 2);
 });
 
-test("shards merge into the whole matrix, and a missing one is not a pass", async (t) => {
+test("shards merge into the whole matrix, and a missing one is not a pass [slow]", async (t) => {
   const { run, json } = createProject(t, `${partition}expect: { survives: [crash, partition] }`);
   const whole = await json("run a.yaml");
   t.is(whole.verdict, "holds");
@@ -51,7 +51,7 @@ test("shards merge into the whole matrix, and a missing one is not a pass", asyn
   );
 });
 
-test("an outage until the repair fails survives without any limit", async (t) => {
+test("an outage until the repair fails survives without any limit [slow]", async (t) => {
   const { json } = createProject(t, `${partition}expect: { survives: crash }`);
   const { cells, columns }: FaultMatrix = (await json("run a.yaml --vary writeQuorum=2,3")).matrix;
   const broken = cells.filter(({ verdict }) => verdict === "broken");
@@ -61,7 +61,7 @@ test("an outage until the repair fails survives without any limit", async (t) =>
   );
 });
 
-test("a saturated disk is an effect, although clients do not wait for it", async (t) => {
+test("a saturated disk is an effect, although clients do not wait for it [slow]", async (t) => {
   const file = `systems: [postgres:local]
 workload: { rate: 2/s, writes: 100%, itemBytes: 25KB }
 settings: { diskBandwidth: 2MB/s }`;
@@ -71,19 +71,19 @@ settings: { diskBandwidth: 2MB/s }`;
   t.regex(summary, /^the disk of storage-b-1 is saturated; a replica is stale by [\d.]+\ss$/);
 });
 
-test("a named scenario has a matrix, also on another system", async (t) => {
+test("a named scenario has a matrix, also on another system [slow]", async (t) => {
   const line =
     "sweep leader-crash --faults each --system postgres --rate 3/s --jobs 1 --shard 2/99";
   const { cells }: FaultMatrix = (await createProject(t, "").json(line)).matrix;
   t.like(cells, [{ column: "postgres", row: "crash of storage-a-1", class: "recovers" }]);
 });
 
-test("too few requests make survives unknown", async (t) => {
+test("too few requests make survives unknown [slow]", async (t) => {
   const { run } = createProject(t, `${partition}expect: { survives: crash }`);
   t.is((await run("run a.yaml --rate 0.3/s --no-report")).code, 2);
 });
 
-test("yearly downtime says that it counts only outages", async (t) => {
+test("yearly downtime says that it counts only outages [slow]", async (t) => {
   const { run, path } = createProject(
     t,
     `${partition}failureRates: { crash: { perYear: 50, repair: 5h } }`,
@@ -97,7 +97,7 @@ test("yearly downtime says that it counts only outages", async (t) => {
   );
 });
 
-test("yearly downtime matches the closed form for two of three", async (t) => {
+test("yearly downtime matches the closed form for two of three [slow]", async (t) => {
   const { json } = createProject(
     t,
     `${partition}failureRates: { crash: { perYear: 50, repair: 5h } }`,
@@ -112,7 +112,7 @@ test("yearly downtime matches the closed form for two of three", async (t) => {
   t.false(isWorse("broken link between storage-b and storage-c, then crash of storage-c"));
 });
 
-test("a cell finds the table file from its own folder", async (t) => {
+test("a cell finds the table file from its own folder [slow]", async (t) => {
   const { run, path } = createProject(t, "");
   const table = {
     TableName: "orders",
@@ -132,7 +132,7 @@ test("a cell finds the table file from its own folder", async (t) => {
   }
 });
 
-test("a cell's file repeats a run with parameters, and has no secret", async (t) => {
+test("a cell's file repeats a run with parameters, and has no secret [slow]", async (t) => {
   const { run, json, path } = createProject(t, "");
   writeFileSync(
     path("t.yaml"),
@@ -161,7 +161,7 @@ Resources:
   t.regex(err, /parsed-table\.json.*write/);
 });
 
-test("runs.csv names the case of each cell", async (t) => {
+test("runs.csv names the case of each cell [slow]", async (t) => {
   const { run, path } = createProject(
     t,
     `${partition}cases: [{ name: short lease, settings: { leaderLease: 1s } }, { name: default lease }]`,
@@ -175,7 +175,7 @@ test("runs.csv names the case of each cell", async (t) => {
   );
 });
 
-test("invalid matrices are rejected before any run", async (t) => {
+test("invalid matrices are rejected before any run [slow]", async (t) => {
   for (const [text, flags, message] of [
     [
       "systems: [postgres]",

@@ -14,7 +14,7 @@ const line = "sweep study.yaml --seeds 1..3 --jobs 1";
 const createFolder = (t: ExecutionContext, text = journal) =>
   createUser(t, { "study.yaml": study, "table.json": table, "o/journal.jsonl": text });
 
-test("a sweep that 0.5.0 left ends with the results of this version alone", async (t) => {
+test("a sweep that 0.5.0 left ends with the results of this version alone [slow]", async (t) => {
   const { type, read, path } = createFolder(t);
   const { code, err } = await type(`${line} --out o`);
   t.is(code, 0);
@@ -34,7 +34,7 @@ test("a verdict that differs from that of 0.5.0 is reported", async (t) => {
   );
 });
 
-test("the journal of a continued sweep has no text of its inputs", async (t) => {
+test("the journal of a continued sweep has no text of its inputs [slow]", async (t) => {
   const { cli, type, read } = createFolder(t);
   let seconds = 0;
   await cli

@@ -11,7 +11,7 @@ import { createSeedLine } from "./seed-line.ts";
 const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
 
 for (const database of databaseNames) {
-  test(`a search of ${database} stores the results of runs with metrics`, async (t) => {
+  test(`a search of ${database} stores the results of runs with metrics [slow]`, async (t) => {
     const name = `fuzz:${database}`;
     const scenario = await findScenario({ scenarios }, name);
     const [first] = await loadSystemBugs(database);
@@ -26,7 +26,7 @@ for (const database of databaseNames) {
   });
 }
 
-test("a search waits for a slow disk's backlog, as the replay of its seed does", async (t) => {
+test("a search waits for a slow disk's backlog, as the replay of its seed does [slow]", async (t) => {
   const scenario = await findScenario({ scenarios }, "fuzz:dynamo");
   const [searched, replayed] = [true, false].map(
     (skipsMetrics) =>
@@ -36,7 +36,7 @@ test("a search waits for a slow disk's backlog, as the replay of its seed does",
   t.like(searched, { verdict: "holds", fingerprint: replayed!.fingerprint });
 });
 
-test("writes that wait behind an undetected deadlock do not fail a search", async (t) => {
+test("writes that wait behind an undetected deadlock do not fail a search [slow]", async (t) => {
   const task = { scenarios: scenarios.href, scenario: "fuzz:relational", seed: 830186 };
   t.like(await runUnit({ ...task, sharedOptions: { changes: {} } }), { verdict: "holds" });
 });
@@ -46,7 +46,7 @@ test("a standby read by a primary that has just stepped down does not fail a sea
   t.like(await runUnit({ ...task, sharedOptions: { changes: {} } }), { verdict: "holds" });
 });
 
-test("a client rolls back a MySQL transaction whose statement was canceled", async (t) => {
+test("a client rolls back a MySQL transaction whose statement was canceled [slow]", async (t) => {
   const task = { scenarios: scenarios.href, scenario: "fuzz:relational", seed: 963100 };
   t.like(await runUnit({ ...task, sharedOptions: { changes: {} } }), { verdict: "holds" });
 });

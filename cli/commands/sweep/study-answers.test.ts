@@ -40,7 +40,7 @@ async function sweep(t: ExecutionContext, file: string, metric: string, ...flags
   return { text, count: `on ${affected} of 3 seeds (${affected > 1 ? label : ""}${worst})` };
 }
 
-test("a sweep counts the seeds whose final reads miss writes", async (t) => {
+test("a sweep counts the seeds whose final reads miss writes [slow]", async (t) => {
   const file = `systems: [cassandra:QUORUM]
 topology: { zones: { one: 2, two: 2 }, replicationFactor: 3 }
 workload: { rate: 20/s, writes: 100%, keys: 1000 }
@@ -51,7 +51,7 @@ duration: 80s`;
   t.regex(text, /; writes to some keys unavailable on 3 of 3 seeds/);
 });
 
-test("a sweep gives the spread of Patroni's outage", async (t) => {
+test("a sweep gives the spread of Patroni's outage [slow]", async (t) => {
   const file = `systems: [postgres]
 settings: { ttl: 60, loop_wait: 40, retry_timeout: 10 }
 workload: { rate: 5/s, writes: 100% }
@@ -60,7 +60,7 @@ faults: [{ at: 30s, isolate: primary, for: 2min }]`;
   t.true(text.includes(`outcome: ▲ Writes unavailable ${count}`), text);
 });
 
-test("a sweep states overwritten updates, with and without the fault", async (t) => {
+test("a sweep states overwritten updates, with and without the fault [slow]", async (t) => {
   const file = `systems: [dynamodb]
 table: { regions: [us-east-1, eu-west-1] }
 workload: { rate: 20/s, requests: add-one, keys: 5 }
@@ -71,7 +71,7 @@ duration: 8s`;
   t.regex(text, /outcome: ✖ Updates overwritten rose from \d+ without faults to \d+ with them/);
 });
 
-test("a sweep of a GSI leads with its lag", async (t) => {
+test("a sweep of a GSI leads with its lag [slow]", async (t) => {
   const file = `systems: [dynamodb]
 table: { indexes: [{ name: by-state, partitionKey: state }] }
 workload: { rate: 50/s, requests: put, keys: 1000, attributes: { state: 3 }, items: 0 }
@@ -82,7 +82,7 @@ expect: { metrics: { indexLagMax: { max: 5s } } }`;
   t.regex(text, /Expectations met on 3 of 3 seeds.* case (index lag max|longest lag), /);
 });
 
-test("a study reports an overload that burst capacity hides", async (t) => {
+test("a study reports an overload that burst capacity hides [slow]", async (t) => {
   const { type, directory } = createTestCli(t);
   const file = `systems: [dynamodb]
 table: { wcu: 10, rcu: 10 }
@@ -108,7 +108,7 @@ workload: { rate: 10/s }
 faults: [{ at: 1s, partition: [a, [b, c]], for: 5s }]
 duration: 7s`;
 
-test("a study of one seed has the table of that run", async (t) => {
+test("a study of one seed has the table of that run [slow]", async (t) => {
   for (const file of [pause, partition]) {
     const [single, study] = [
       await runFile(t, file, "--seed 1"),
@@ -119,7 +119,7 @@ test("a study of one seed has the table of that run", async (t) => {
   }
 });
 
-test("a study shows the range of an outage that few requests measured", async (t) => {
+test("a study shows the range of an outage that few requests measured [slow]", async (t) => {
   const file = "systems: [dynamodb]\nfaults: [{ at: 10s, crash: leader, for: 20s }]\nduration: 40s";
   const out = await runFile(t, file, "--vary workload.rate=1/s,10/s --seeds 1..5 --jobs 1");
   t.regex(out, /^ {2}1\/s +301 ms to/m);

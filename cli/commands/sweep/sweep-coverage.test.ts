@@ -12,7 +12,7 @@ const linesOf = (text: string) =>
     .slice(1)
     .map((line) => JSON.parse(line));
 
-test("a guided search gives the same results with any number of workers and after an interruption", async (t) => {
+test("a guided search gives the same results with any number of workers and after an interruption [slow]", async (t) => {
   let now = 0;
   const { type, directory } = createTestCli(t).with({ now: () => new Date((now += 400)) });
   const results = (folder: string): string =>
@@ -37,7 +37,7 @@ test("a guided search gives the same results with any number of workers and afte
   t.deepEqual(linesOf(results("plain")).map(told), lines.slice(0, 4).map(told));
 });
 
-test("a sweep stops at its coverage plateau and lists what it never reached", async (t) => {
+test("a sweep stops at its coverage plateau and lists what it never reached [slow]", async (t) => {
   const { type } = createTestCli(t);
   const words = ["sweep", "all-well", "--seeds", "1..60", "--until-plateau", "3", "--jobs", "1"];
   const { code, out } = await type(...words, "--json");
@@ -59,7 +59,7 @@ test("a sweep stops at its coverage plateau and lists what it never reached", as
   ]);
 });
 
-test("a failure from a guided search is saved as a file that replays without the search", async (t) => {
+test("a failure from a guided search is saved as a file that replays without the search [slow]", async (t) => {
   const { type } = createTestCli(t);
   const words = ["sweep", "all-well", "--guided", "--seeds", "1..2", "--bug", "ack-before-quorum"];
   const { code, out } = await type(...words, "--jobs", "1", "--json");

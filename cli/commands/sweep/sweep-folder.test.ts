@@ -33,7 +33,7 @@ for (const name of [
   });
 }
 
-test("unrelated files are kept, and an earlier sweep is replaced", async (t) => {
+test("unrelated files are kept, and an earlier sweep is replaced [slow]", async (t) => {
   const { type, directory } = createTestCli(t);
   mkdirSync(join(directory, "mine"));
   writeFileSync(join(directory, "mine", "notes.txt"), "dear diary\n");
@@ -42,7 +42,7 @@ test("unrelated files are kept, and an earlier sweep is replaced", async (t) => 
   t.deepEqual(readdirSync(join(directory, "mine")), [record, "notes.txt", ...files]);
 });
 
-test("only one sweep can use a folder at a time", async (t) => {
+test("only one sweep can use a folder at a time [slow]", async (t) => {
   const { type, directory } = createTestCli(t);
   mkdirSync(join(directory, "mine"));
   const lock = lockFolder(join(directory, "mine"), "sweep.lock");
@@ -62,7 +62,7 @@ for (const [who, lock] of [
   ["here", { tool: "quorate", host: currentProcess.host, pid: exitedProcessId(), count: 7 }],
   ["on another machine", { tool: "quorate", host: "elsewhere", pid: 1, count: 7 }],
 ] as const) {
-  test(`the leftovers of a sweep that was killed ${who} are removed`, async (t) => {
+  test(`the leftovers of a sweep that was killed ${who} are removed [check]`, async (t) => {
     const { type, directory } = createTestCli(t);
     const mine = join(directory, "mine");
     mkdirSync(join(mine, `.quorate-${currentProcess.host}-${exitedProcessId()}-0123456789ab`), {

@@ -41,7 +41,7 @@ async function interruptAfter(directory: string, runs: number, line: string) {
 }
 
 for (const search of ["fuzz --seeds 1..500", "fuzz --time 1min", "sweep --guided --for 100ms"]) {
-  test(`an interrupted ${search} without a failure is unknown, and counts only finished runs`, async (t) => {
+  test(`an interrupted ${search} without a failure is unknown, and counts only finished runs [check]`, async (t) => {
     const directory = createProject(t, starter);
     const { code, out } = await interruptAfter(directory, 2, `${search} ./store.mjs --json`);
     t.is(code, 2);
@@ -66,7 +66,7 @@ for (const [name, flags, runs, label] of [
   ["study", "--seeds 1..9 --vary workload.rate=5/s,9/s", 1, /unknown, because the search was/],
   ["sweep", "--seeds 1..9", 2, /unknown, because the search was interrupted/],
 ] as const) {
-  test(`the outcome of an interrupted ${name} is unknown`, async (t) => {
+  test(`the outcome of an interrupted ${name} is unknown [slow]`, async (t) => {
     const { directory } = consumer(t);
     writeFileSync(join(directory, "a.yaml"), smallScenario);
     const { code, out } = await interruptAfter(directory, runs, `sweep a.yaml ${flags}`);
@@ -78,7 +78,7 @@ for (const [name, flags, runs, label] of [
   });
 }
 
-test("an interrupted sweep resumes", async (t) => {
+test("an interrupted sweep resumes [slow]", async (t) => {
   const directory = createProject(t, starter);
   const line = "sweep ./store.mjs --seeds 1..4 --for 100ms";
   const first = await interruptAfter(directory, 2, line);
@@ -89,7 +89,7 @@ test("an interrupted sweep resumes", async (t) => {
   t.regex(out, /resumed +2 runs.*no check failed in any of 4 runs/s);
 });
 
-test("only the first failure of each check is printed during the search", async (t) => {
+test("only the first failure of each check is printed during the search [slow]", async (t) => {
   const { type } = createTestCli(t).with({ directory: createProject(t, forgetful) });
   const words = "fuzz ./store.mjs --seeds 1..20 --keep-going --no-shrink --jobs 1".split(" ");
   const { out, err } = await type(...words, "--json");
@@ -130,7 +130,7 @@ for (const [signal, jobs] of [
   ["SIGTERM", 1],
   ["SIGINT", 2],
 ] as const) {
-  test(`a failure reaches a pipe at once, and ${signal} prints the summary with --jobs ${jobs}`, async (t) => {
+  test(`a failure reaches a pipe at once, and ${signal} prints the summary with --jobs ${jobs} [slow]`, async (t) => {
     const { status, out, directory } = await signalOn(t, {
       code: "",
       line: `fuzz dynamodb --bug ack-before-quorum --keep-going --time 10min --out out --jobs ${jobs}`,
@@ -146,7 +146,7 @@ for (const [signal, jobs] of [
   });
 }
 
-test("a signal ends a search whose protocol loops forever", async (t) => {
+test("a signal ends a search whose protocol loops forever [slow]", async (t) => {
   const { status, out } = await signalOn(t, {
     code: `import { writeSync } from "node:fs";\nimport { isMainThread } from "node:worker_threads";\n${starter}`.replace(
       "if (isWrite) effects.persist(",
@@ -160,7 +160,7 @@ test("a signal ends a search whose protocol loops forever", async (t) => {
   t.regex(out, /verdict: unknown — the search was interrupted; no runs were performed/);
 });
 
-test("a signal ends the shrinking and keeps the failure", async (t) => {
+test("a signal ends the shrinking and keeps the failure [slow]", async (t) => {
   const { status, out } = await signalOn(t, {
     code: forgetful,
     line: "fuzz ./store.mjs --jobs 1",
@@ -172,7 +172,7 @@ test("a signal ends the shrinking and keeps the failure", async (t) => {
   t.regex(out, /verdict: broken — a check failed in 1 of/);
 });
 
-test("a long run --seeds prints its first failure early, and a signal prints its summary", async (t) => {
+test("a long run --seeds prints its first failure early, and a signal prints its summary [slow]", async (t) => {
   const { status, out } = await signalOn(
     t,
     {
@@ -197,7 +197,7 @@ for (const [line, sentence] of [
     /interrupted after 1 of \d+ bugs/,
   ],
 ] as const) {
-  test(`an interrupted ${line} does not pass`, async (t) => {
+  test(`an interrupted ${line} does not pass [check]`, async (t) => {
     const cli = createTestCli(t).with({ askedToEnd: () => setImmediate() });
     const { code, out } = await cli.type(...line.split(" "), "--json");
     t.is(code, 2);

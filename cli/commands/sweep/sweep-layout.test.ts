@@ -41,7 +41,7 @@ outcome: ▲ Longest write outage rose from 1.14 s at lease=1s to 3.93 s at 4s (
 verdict: holds — no check failed in any of 60 runs.
 `;
 
-test("a study has one value in each cell", async (t) => {
+test("a study has one value in each cell [slow]", async (t) => {
   t.is(await runAt80Columns(t, "run leader-election --vary lease=1s,2s,4s"), study);
 });
 
@@ -81,6 +81,6 @@ verdict: holds — survives holds for 6 cells of "three data members", and no ch
 replay: npx quorate run store/sweeps/survives-HASH/cells/14-outage-of-zone-a.yaml --seed 1
 `;
 
-test("a fault matrix has one line in each cell", async (t) => {
+test("a fault matrix has one line in each cell [slow]", async (t) => {
   t.is(await runAt80Columns(t, "run survives.yaml --faults each"), matrix);
 });

@@ -12,7 +12,7 @@ workload: { rate: 20/s, requests: add-one, keys: 2 }
 faults: [{ at: 1s, isolate: eu-west-1, for: 1s }]
 duration: 3s`;
 
-test("the page leads with overwritten updates, and its commands replay its dots", async (t) => {
+test("the page leads with overwritten updates, and its commands replay its dots [slow]", async (t) => {
   const { directory, type } = createTestCli(t);
   writeFileSync(join(directory, "a.yaml"), file);
   await type(..."sweep a.yaml --seeds 1..2 --baseline --jobs 1 --out out".split(" "));
@@ -31,7 +31,7 @@ test("the page leads with overwritten updates, and its commands replay its dots"
   }
 });
 
-test("a study's page and output have its question and its effect, in medians", async (t) => {
+test("a study's page and output have its question and its effect, in medians [slow]", async (t) => {
   const { directory, type } = createTestCli(t);
   const lease = readFileSync(new URL("../../../docs/example/study-lease.yaml", import.meta.url));
   writeFileSync(join(directory, "a.yaml"), lease);

@@ -30,7 +30,7 @@ function killMidSweep(directory: string, journal: string): Promise<NodeJS.Signal
   });
 }
 
-test("a killed and resumed sweep produces the same file as an uninterrupted one", async (t) => {
+test("a killed and resumed sweep produces the same file as an uninterrupted one [slow]", async (t) => {
   t.timeout(300_000);
   const directory = mkdtempSync(join(tmpdir(), "quorate-resume-"));
   t.teardown(() => rmSync(directory, { recursive: true, force: true }));

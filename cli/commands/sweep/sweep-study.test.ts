@@ -174,14 +174,14 @@ function checkAgainstSingleRuns(
   return fc.assert(property, { numRuns, seed, endOnFailure: true });
 }
 
-test("a study equals its single runs with any number of jobs", (t) =>
+test("a study equals its single runs with any number of jobs [slow]", (t) =>
   checkAgainstSingleRuns(t, 2, async ({ json }, study, jobs) => {
     const result = await json(`run ${study} --jobs ${jobs} --out out`);
     t.deepEqual((await json(`sweep ${study} --jobs ${(jobs % 2) + 1}`)).points, result.points);
     return result;
   }));
 
-test("merged shards of a study equal its single runs", (t) =>
+test("merged shards of a study equal its single runs [slow]", (t) =>
   checkAgainstSingleRuns(t, 3, async ({ run, json, read }, study, jobs) => {
     const shards = Array.from({ length: jobs + 1 }, (_, index) => jobs + 1 - index);
     for (const shard of shards)
@@ -195,7 +195,7 @@ test("merged shards of a study equal its single runs", (t) =>
     return merged;
   }));
 
-test("a killed and resumed study equals its single runs", (t) =>
+test("a killed and resumed study equals its single runs [slow]", (t) =>
   checkAgainstSingleRuns(t, 1, async ({ run, read, path }, study) => {
     const line = `run ${study} --out out`;
     const words = [...cliArguments, ...line.split(" ")];
@@ -235,7 +235,7 @@ test("a study on a worker without the file equals its single runs [needs redis-s
 });
 
 for (const command of ["run", "sweep"])
-  test(`${command} prints a failing study in 400 words, and its worst seed replays`, async (t) => {
+  test(`${command} prints a failing study in 400 words, and its worst seed replays [slow]`, async (t) => {
     const text = `${crash}seeds: 3\nexpect: {maxOutage: 2.3s}\nvary: {leaderLease: [2s, 2.5s, 3s]}`;
     const { run, json, read } = createProject(t, text);
     const { code, out } = await run(`${command} a.yaml --baseline --jobs 1 --out out`);
@@ -249,7 +249,7 @@ for (const command of ["run", "sweep"])
     t.is(single.cases[0].measures.longestOutage.value, longest);
   });
 
-test("a failure is shrunk with the values of its point", async (t) => {
+test("a failure is shrunk with the values of its point [slow]", async (t) => {
   const text = `systems: [cassandra:ONE]
 workload: {rate: 20/s, keys: 2}
 faults: [{at: 200ms, isolate: leader-zone, for: 1ms}]
@@ -261,7 +261,7 @@ expect: {holds: linearizable}`;
   t.regex((await run(`${replay} --quiet`)).out, /^reproduced/);
 });
 
-test("run --seeds stores a study unless --no-report is given, and keeps a foreign runs.csv", async (t) => {
+test("run --seeds stores a study unless --no-report is given, and keeps a foreign runs.csv [slow]", async (t) => {
   const { type, directory } = createTestCli(t);
   const run = (...flags: string[]) => type("run", "all-well", "--seeds", "1..1", ...flags);
   const { err } = await run("--no-report", "--metrics", "writeLatencyP9");

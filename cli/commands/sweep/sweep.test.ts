@@ -5,7 +5,7 @@ import { createTestCli } from "../../commands.test-helper.ts";
 
 const read = (...path: readonly string[]): string => readFileSync(join(...path), "utf8");
 
-test("if all seeds pass, the output gives an upper bound on the failure rate", async (t) => {
+test("if all seeds pass, the output gives an upper bound on the failure rate [slow]", async (t) => {
   const { type, directory } = createTestCli(t);
   const { code, out } = await type(
     "sweep",
@@ -31,7 +31,7 @@ test("if all seeds pass, the output gives an upper bound on the failure rate", a
   ]);
 });
 
-test("failures are grouped by check and case, with the command for the shortest one", async (t) => {
+test("failures are grouped by check and case, with the command for the shortest one [slow]", async (t) => {
   const { type } = createTestCli(t);
   const words = [
     "sweep",
@@ -75,7 +75,7 @@ test("--json prints the same results as one document, without wall-clock times",
   t.is(seconds, undefined);
 });
 
-test("an internal crash is recorded as a result line and has its own exit code", async (t) => {
+test("an internal crash is recorded as a result line and has its own exit code [slow]", async (t) => {
   const { type } = createTestCli(t);
   const { code, out } = await type(
     "sweep",
@@ -90,7 +90,7 @@ test("an internal crash is recorded as a result line and has its own exit code",
   t.true(out.includes("✖ crash crashes: TypeError: a mistake of ours\n  in 2 runs: seeds 1, 2\n"));
 });
 
-test("a control run must fail on at least one seed, and is reported if it never does", async (t) => {
+test("a control run must fail on at least one seed, and is reported if it never does [slow]", async (t) => {
   const { type, directory } = createTestCli(t);
   await type("sweep", "two-cases", "--seeds", "1..8", "--jobs", "1", "--out", "all");
   const lines = read(directory, "all/results.jsonl").trim().split("\n").slice(1);
@@ -109,7 +109,7 @@ test("a control run must fail on at least one seed, and is reported if it never 
   t.is((await type("sweep", "two-cases", ...words)).code, 0);
 });
 
-test("a sweep that stops at a failure includes all earlier runs and no later ones, with any number of jobs", async (t) => {
+test("a sweep that stops at a failure includes all earlier runs and no later ones, with any number of jobs [slow]", async (t) => {
   const { type, directory } = createTestCli(t);
   const words = [
     "sweep",
@@ -133,7 +133,7 @@ test("a sweep that stops at a failure includes all earlier runs and no later one
   t.false(existsSync(join(directory, "one/journal.jsonl")));
 });
 
-test("merged shards are byte for byte identical to an unsharded sweep", async (t) => {
+test("merged shards are byte for byte identical to an unsharded sweep [slow]", async (t) => {
   const { type, directory } = createTestCli(t);
   const words = ["sweep", "all-well", "two-cases", "--seeds", "1..3", "--jobs", "1"];
   await type(...words, "--out", "whole");
@@ -148,7 +148,7 @@ test("merged shards are byte for byte identical to an unsharded sweep", async (t
   t.true(part.out.includes("\n3 of 6 planned runs are not included in these results\n"));
 });
 
-test("shards of different sweeps cannot be merged", async (t) => {
+test("shards of different sweeps cannot be merged [slow]", async (t) => {
   const { type } = createTestCli(t);
   await type("sweep", "all-well", "--seeds", "1..2", "--jobs", "1", "--out", "a");
   await type("sweep", "all-well", "--seeds", "1..2", "--jobs", "1", "--out", "b", "--for", "1s");
@@ -189,7 +189,7 @@ for (const [words, message] of [
   });
 }
 
-test("when the time budget expires, the remaining runs are left for the next invocation", async (t) => {
+test("when the time budget expires, the remaining runs are left for the next invocation [slow]", async (t) => {
   let now = 0;
   const { type, directory } = createTestCli(t).with({ now: () => new Date((now += 250)) });
   const words = ["sweep", "all-well", "--seeds", "1..4", "--jobs", "1", "--out", "a"];
@@ -211,7 +211,7 @@ test("a sweep of one seed prints its failure once, and no failure rate", async (
   t.notRegex(out, /confidence|found on seed/);
 });
 
-test("the verdict counts the seeds that drew no random fault, and --faults random leaves none", async (t) => {
+test("the verdict counts the seeds that drew no random fault, and --faults random leaves none [slow]", async (t) => {
   const { type, directory } = createTestCli(t);
   writeFileSync(
     join(directory, "rare.yaml"),

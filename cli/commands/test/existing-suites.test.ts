@@ -33,7 +33,7 @@ function runSuite(t: ExecutionContext, code: string, flags: string) {
   return cli.type("test", ...flags.split(" "), "--", process.execPath, "suite.mjs");
 }
 
-test("a suite that reads its own writes is told to use --calm", async (t) => {
+test("a suite that reads its own writes is told to use --calm [slow]", async (t) => {
   const { code, out } = await runSuite(t, createSuite(20), "--seeds 1..3");
   t.is(code, 1);
   const advice =
@@ -43,14 +43,14 @@ test("a suite that reads its own writes is told to use --calm", async (t) => {
   t.regex(readFileSync(/^page +(.*)$/m.exec(out)![1]!, "utf8"), advice);
 });
 
-test("stale reads are not blamed if the suite also fails with --calm", async (t) => {
+test("stale reads are not blamed if the suite also fails with --calm [slow]", async (t) => {
   const { out } = await runSuite(t, createSuite(20, "process.exit(1);"), "--no-page --json");
   const { sentence, diagnosis } = JSON.parse(out);
   t.is(sentence, "The command exited with code 1 on seed 0, without any faults.");
   t.like(diagnosis, { passesCalm: false, staleReads: [{ operation: "GetItem", table: "orders" }] });
 });
 
-test("with --calm, the suite gets many faults, passes, and learns what was not tested", async (t) => {
+test("with --calm, the suite gets many faults, passes, and learns what was not tested [slow]", async (t) => {
   const { code, out } = await runSuite(t, createSuite(150), "--seeds 1..2 --calm --json");
   t.is(code, 0);
   const { summary, untested } = JSON.parse(out);
@@ -62,7 +62,7 @@ test("with --calm, the suite gets many faults, passes, and learns what was not t
   );
 });
 
-test("a failure among many faults names the call that its fault hit", async (t) => {
+test("a failure among many faults names the call that its fault hit [slow]", async (t) => {
   const addTwice = `
     const Key = { id: { S: "total" } };
     for (let n = 1; n <= 50; n += 1) {
@@ -79,7 +79,7 @@ test("a failure among many faults names the call that its fault hit", async (t) 
   t.false("request" in run.faults[0]);
 });
 
-test("the page of a long run links to its notes, and names the differences from AWS", async (t) => {
+test("the page of a long run links to its notes, and names the differences from AWS [slow]", async (t) => {
   const otherRegion = `await new DynamoDB({ endpoint: process.env.AWS_ENDPOINT_URL, region: "us-east-2" }).describeTable({ TableName }); process.exit(1);`;
   const readPage = async (code: string, flags: string): Promise<string> =>
     readFileSync(JSON.parse((await runSuite(t, code, flags)).out).run.page, "utf8");
@@ -99,7 +99,7 @@ test("the page of a long run links to its notes, and names the differences from 
   t.notRegex(stale, /wording of an error/);
 });
 
-test("a write to a new table holds with a caveat, and fails under strict", async (t) => {
+test("a write to a new table holds with a caveat, and fails under strict [slow]", async (t) => {
   const code = createSuite(1).replace("assert.ok", "");
   const { out } = await runSuite(t, code, "--seed 1");
   t.regex(out, /CREATING: call #2 \(PutItem\) did not wait for CreateTable of orders/);
@@ -114,7 +114,7 @@ test("a write to a new table holds with a caveat, and fails under strict", async
   t.is(diagnosis, undefined);
 });
 
-test("strict separates Regions, and a fast poll outlasts every table change", async (t) => {
+test("strict separates Regions, and a fast poll outlasts every table change [slow]", async (t) => {
   const createIn = (clients: string) =>
     createSuite(0).replace(
       /await db.createTable\((.*?)\);.*/s,

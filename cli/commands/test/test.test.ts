@@ -125,7 +125,7 @@ test("a shell reads the replay command back as the same words [needs bash]", (t)
   t.is(words, `npx|quorate|test|--seed|4|--calm|--sleep|3=1.5s|--|${command.join("|")}|`);
 });
 
-test("a test that sleeps until the index has caught up passes, and one that does not fails", async (t) => {
+test("a test that sleeps until the index has caught up passes, and one that does not fails [slow]", async (t) => {
   const readIndex = (wait: string, lag: string) =>
     createProject(
       t,
@@ -142,7 +142,7 @@ test("a test that sleeps until the index has caught up passes, and one that does
   t.regex(hasty.out, /!! the index was behind: it missed the write of program #1/);
 });
 
-test("a failure that does not repeat names the first call that differs", async (t) => {
+test("a failure that does not repeat names the first call that differs [slow]", async (t) => {
   const run = createProject(
     t,
     `const fs = await import("node:fs"); const isFirst = !fs.existsSync("ran"); fs.writeFileSync("ran", "");

@@ -7,7 +7,7 @@ import test, { type ExecutionContext } from "ava";
 import { findPythonWithPytest } from "../../../scripts/requirements.js";
 import { createTestCli } from "../../commands.test-helper.ts";
 
-test("--port serves every run on that port, unless it is in use", async (t) => {
+test("--port serves every run on that port, unless it is in use [slow]", async (t) => {
   const other = createServer().listen(0, "127.0.0.1");
   await once(other, "listening");
   const { port } = other.address() as AddressInfo;
@@ -77,7 +77,7 @@ function createProject(t: ExecutionContext, code: string, language: "node" | "py
   };
 }
 
-test("a sleep counts before a read of an item with a TTL", async (t) => {
+test("a sleep counts before a read of an item with a TTL [slow]", async (t) => {
   const run = createProject(
     t,
     `await putExpiring(Date.UTC(2100, 0)); await sleep(1500);
@@ -88,7 +88,7 @@ test("a sleep counts before a read of an item with a TTL", async (t) => {
   t.regex(warnings.join(), /sleep of \S+ before request 3 was simulated/);
 });
 
-test("an item expires by the client's clock, also in a replay on a later day", async (t) => {
+test("an item expires by the client's clock, also in a replay on a later day [slow]", async (t) => {
   const expire = `await putExpiring(Date.now() - 60_000);
     await fetch(endpoint + "/_quorate/clock", { method: "POST", body: "2min" });`;
   const replay = "--calm --faults none --seed 0 --start 2020-01-01";
@@ -98,7 +98,7 @@ test("an item expires by the client's clock, also in a replay on a later day", a
   t.is((await createProject(t, `${expire} assert.ok(await get());`)(replay)).verdict, "broken");
 });
 
-test("the replay command restores the server's clock", async (t) => {
+test("the replay command restores the server's clock [slow]", async (t) => {
   const run = createProject(
     t,
     "console.log((await db.describeTable({ TableName })).Table.CreationDateTime); process.exit(1);",
@@ -111,7 +111,7 @@ test("the replay command restores the server's clock", async (t) => {
   t.regex((await run("--seed 0 --start 2020-05-05T12:00:00Z")).run.output, /^2020-05-05T/m);
 });
 
-test("concurrent transactions fail unless the client retries conflicts", async (t) => {
+test("concurrent transactions fail unless the client retries conflicts [slow]", async (t) => {
   const { verdict, run, warnings } = await createProject(
     t,
     "await placeAll(place);",

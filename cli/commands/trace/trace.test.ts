@@ -51,7 +51,7 @@ test("an unknown request is a usage error", async (t) => {
   t.regex(err, /^quorate: no event of all-well with seed 7 matches the filters: check .+\n$/);
 });
 
-test("another case can be traced", async (t) => {
+test("another case can be traced [slow]", async (t) => {
   const words = ["trace", "two-cases", "--seed", "7", "--case", "dynamodb, slow heartbeat"];
   const { code, out } = await createTestCli(t).type(...words);
   t.is(code, 0);
@@ -81,7 +81,7 @@ test("the run stops without an error when the output pipe is closed", async (t) 
   t.true(whole.startsWith(pages[0]!) && whole.length > 2 * pages[0]!.length);
 });
 
-test("trace accepts the same workload flags as run", async (t) => {
+test("trace accepts the same workload flags as run [slow]", async (t) => {
   const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
   const { type } = createTestCli(t).with({ scenarios });
   const load = ["--rate", "500/s", "--writes", "1", "--batch", "3", "--length", "1s"];

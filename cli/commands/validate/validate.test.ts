@@ -20,7 +20,7 @@ async function validated(t: ExecutionContext, content: unknown, ...more: readonl
   return here.type("validate", "mine.json", ...more);
 }
 
-test("a user's row holds, is broken with a wrong parameter, and is unknown with too few samples", async (t) => {
+test("a user's row holds, is broken with a wrong parameter, and is unknown with too few samples [slow]", async (t) => {
   const slowWrites = { ...figure.with, writeDelay: "exponential 5ms" };
   const rows = [figure, { ...figure, with: slowWrites }, { ...figure, samples: 50 }];
   const { code, out, err } = await validated(t, { rows }, "--json");
@@ -36,7 +36,7 @@ test("a user's row holds, is broken with a wrong parameter, and is unknown with 
   t.is((await validated(t, { rows: [{ ...figure, samples: 50 }] })).code, 2);
 });
 
-test("a known disagreement is shown, but only other rows decide the exit code", async (t) => {
+test("a known disagreement is shown, but only other rows decide the exit code [slow]", async (t) => {
   const missed = { ...figure, published: 0.5, disagreement: "The disks differ." };
   const { code, out } = await validated(t, { rows: [{ ...figure, calibration: true }, missed] });
   t.is(code, 0);
@@ -46,14 +46,14 @@ test("a known disagreement is shown, but only other rows decide the exit code", 
   t.is((await validated(t, { rows: [figure, missed, { ...figure, published: 0.5 }] })).code, 1);
 });
 
-test("toleranceBelow applies only to lower values", async (t) => {
+test("toleranceBelow applies only to lower values [slow]", async (t) => {
   const check = async (published: number) =>
     (await validated(t, { rows: [{ ...figure, published, tolerance: 0.1, toleranceBelow: 0.01 }] }))
       .code;
   t.deepEqual([await check(0.9), await check(1)], [0, 1]);
 });
 
-test("the parameters printed by --json give the same results when read from a file", async (t) => {
+test("the parameters printed by --json give the same results when read from a file [slow]", async (t) => {
   const first = await validated(t, { seed: 7, rows: [figure] }, "--json");
   const { parameters, rows } = JSON.parse(first.out);
   t.is((await validated(t, parameters, "--json")).out, first.out);
@@ -61,7 +61,7 @@ test("the parameters printed by --json give the same results when read from a fi
   t.true(rows[0].measured.from < rows[0].measured.value);
 });
 
-test("a row can be compared with a metric of another model", async (t) => {
+test("a row can be compared with a metric of another model [slow]", async (t) => {
   const delay = "exponential 5ms";
   const delays = { writeDelay: delay, acknowledgeDelay: delay, readDelay: delay };
   const model = { ...delays, respondDelay: delay, writerKeepsCopy: true };

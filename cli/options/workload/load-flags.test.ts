@@ -34,7 +34,7 @@ test("an invalid value is rejected with an example of a valid one", async (t) =>
   }
 });
 
-test("a run with workload flags shows them, and its printed command reproduces it", async (t) => {
+test("a run with workload flags shows them, and its printed command reproduces it [slow]", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
   const load = ["--rate", "100/s", "--writes", "1", "--item-bytes", "2KB", "--duration", "2s"];
   const first = await type("run", "my-table", "--seed", "1", ...load, "--json", "--out", "here");
@@ -47,7 +47,7 @@ test("a run with workload flags shows them, and its printed command reproduces i
   t.regex((await type("replay", "here")).out, /\nidentical — /);
 });
 
-test("requests arrive at the configured rate in each phase", async (t) => {
+test("requests arrive at the configured rate in each phase [slow]", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
   const words = ["run", "my-table", "--seed", "1", "--writes", "1", "--json", "--no-report"];
   const written = async (...rate: readonly string[]): Promise<number> =>
@@ -72,7 +72,7 @@ test("requests follow the configured mix", (t) => {
   }
 });
 
-test("a table supports transactions if its workload uses them", async (t) => {
+test("a table supports transactions if its workload uses them [slow]", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
   const words = ["--requests", "transact-put,transact-get", "--rate", "20/s", "--duration", "1s"];
   const { code, out } = await type(
@@ -90,7 +90,7 @@ test("a table supports transactions if its workload uses them", async (t) => {
   t.is(requestsServed.value, 1);
 });
 
-test("clients can run in all Regions, but only for a global table", async (t) => {
+test("clients can run in all Regions, but only for a global table [slow]", async (t) => {
   const { type, directory } = createTestCli(t).with({ scenarios });
   const files = new URL("../../../docs/example", import.meta.url);
   cpSync(files, join(directory, "docs"), { recursive: true });
@@ -127,7 +127,7 @@ test("workload flags are rejected for a scenario without a single workload, with
   t.regex(other.err, /`quorate run my-table --rate 5\/s`/);
 });
 
-test("flags configure a table without a file, and its indexes take its capacity mode", async (t) => {
+test("flags configure a table without a file, and its indexes take its capacity mode [slow]", async (t) => {
   const { type, directory } = createTestCli(t).with({ scenarios });
   const table = {
     TableName: "orders",
@@ -150,7 +150,7 @@ test("flags configure a table without a file, and its indexes take its capacity 
   t.is(wrong.err, 'quorate: attribute "stat" is not the key of any index: expected one of state\n');
 });
 
-test("an on-demand table throttles above its maximum and serves its warm throughput immediately", async (t) => {
+test("an on-demand table throttles above its maximum and serves its warm throughput immediately [slow]", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
   const words = ["run", "my-table", "--seed", "1", "--writes", "1", "--no-report"];
   const most = await type(...words, "--max-wcu", "20", "--rate", "60/s", "--duration", "5s");
@@ -188,7 +188,7 @@ test("--sdk selects the clients' retry policy", async (t) => {
   );
 });
 
-test("items have the configured size, including keys and attributes", async (t) => {
+test("items have the configured size, including keys and attributes [slow]", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
   const words = ["--rate", "50/s", "--writes", "1", "--duration", "2s", "--item-bytes", "1KB"];
   for (const sorts of ["20", "time", "random"]) {
@@ -206,7 +206,7 @@ test("items have the configured size, including keys and attributes", async (t) 
   }
 });
 
-test("the rate counts items, even when they are batched", async (t) => {
+test("the rate counts items, even when they are batched [slow]", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
   const words = ["run", "my-table", "--seed", "1", "--rate", "300/s", "--writes", "1"];
   const run = await type(...words, "--duration", "2s", "--batch", "25", "--json", "--no-report");
@@ -243,7 +243,7 @@ test("initial items expire and are deleted at no cost", async (t) => {
 
 const twoSeconds = "run my-table --seed 1 --rate 150/s --duration 2s --no-report".split(" ");
 
-test("writes can have conditions on several attributes, and failed conditions still consume capacity", async (t) => {
+test("writes can have conditions on several attributes, and failed conditions still consume capacity [slow]", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
   const load = ["--writes", "1", "--item-bytes", "2KB", "--attributes", "state=3,owner=2"];
   const run = await type(...twoSeconds, ...load, "--condition", "state,owner", "--json");
@@ -256,7 +256,7 @@ test("writes can have conditions on several attributes, and failed conditions st
   t.regex(unknown.err, /attribute "shop" has no values: add it to --attributes/);
 });
 
-test("a client that receives the old item does not read it again before retrying", async (t) => {
+test("a client that receives the old item does not read it again before retrying [slow]", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
   const load = ["--requests", "put-if-unchanged", "--keys", "1", "--json"];
   const countReads = async (...more: readonly string[]): Promise<number> =>
@@ -266,7 +266,7 @@ test("a client that receives the old item does not read it again before retrying
   t.true(withOldItem < 0.9 * without, `${withOldItem} and ${without}`);
 });
 
-test("a function with a batching window is invoked less often", async (t) => {
+test("a function with a batching window is invoked less often [slow]", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
   const words = ["run", "my-table", "--seed", "1", "--rate", "100/s", "--writes", "1", "--json"];
   const measuresWith = async (mapping: string) => {
@@ -288,7 +288,7 @@ test("a function with a batching window is invoked less often", async (t) => {
   t.is((await type(...words, ...lanes)).code, 0);
 });
 
-test("writes still in flight at the end of a run do not make its replicas differ", async (t) => {
+test("writes still in flight at the end of a run do not make its replicas differ [slow]", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
   // These retries wait up to 25 s, and two of them arrive 3 ms before the end.
   const load = ["--wcu", "20", "--rate", "40/s:20s", "--writes", "1", "--sdk", "botocore-1.43"];
@@ -296,7 +296,7 @@ test("writes still in flight at the end of a run do not make its replicas differ
   t.is(code, 0, out);
 });
 
-test("auto scaling raises a throttled table to its maximum capacity", async (t) => {
+test("auto scaling raises a throttled table to its maximum capacity [slow]", async (t) => {
   const workload = "--wcu 1..2 --start new --rate 10/s:15s --writes 1".split(" ");
   const settings = ["scalingPeriod", "alarmDelay", "capacityUpdateDelay"].flatMap((name) => [
     "--set",

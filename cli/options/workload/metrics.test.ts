@@ -59,7 +59,7 @@ test("get-metric-data output and the console's CSV can contain several metrics",
   t.is(lines.filter((line) => line.includes(",put,")).length, 6);
 });
 
-test("a run replays the requests derived from metrics, over the configured keys", async (t) => {
+test("a run replays the requests derived from metrics, over the configured keys [slow]", async (t) => {
   const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
   const { type, directory } = createTestCli(t).with({ scenarios });
   const rows = ["Label,ConsumedWriteCapacityUnits", "2026-05-04 10:00,300", "2026-05-04 10:01,0"];

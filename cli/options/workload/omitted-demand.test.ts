@@ -59,7 +59,7 @@ const gate = "--max-throttled 1%";
 const input = "--table t.json --workload m.csv";
 const tableOnly = createMetrics({ [reads]: 1, [writes]: 10 }, 120);
 
-test("a GSI without metrics receives the table's writes", async (t) => {
+test("a GSI without metrics receives the table's writes [slow]", async (t) => {
   const type = withFiles(t, { "t.json": createTable(), "m.csv": tableOnly });
   const { code, answer, json } = await type(`plan ${input} ${gate}`);
   t.is(code, 1);
@@ -73,7 +73,7 @@ test("a GSI without metrics receives the table's writes", async (t) => {
     t.notRegex((await type(`plan ${input} ${flags}`)).answer, /--index-coverage/, flags);
 });
 
-test("advice sizes a GSI without metrics for the table's writes", async (t) => {
+test("advice sizes a GSI without metrics for the table's writes [slow]", async (t) => {
   const type = withFiles(t, { "t.json": createTable(), "m.csv": tableOnly });
   const { cures } = (await type(`advise ${input}`)).json;
   const cheapest = cures.find(({ role }: { role: string }) => role === "cheapest");
@@ -98,7 +98,7 @@ test("the answer says that inserts would overload a KEYS_ONLY GSI without metric
   t.regex((await type(`plan ${input}`)).answer, /^Yes.*every put is an insert.*the answer is no/);
 });
 
-test("a run counts the reads of a GSI in its answer and its cost", async (t) => {
+test("a run counts the reads of a GSI in its answer and its cost [slow]", async (t) => {
   const rates = {
     [reads]: 0.5,
     [writes]: 0.3,
@@ -133,7 +133,7 @@ test("a run plans metrics with the capacity at which they were recorded", async 
   t.regex((await type(`${run} ${input} --wcu 20`)).answer, /^Yes/);
 });
 
-test("a run that throttles on a GSI with fewer recorded writes names --index-coverage", async (t) => {
+test("a run that throttles on a GSI with fewer recorded writes names --index-coverage [slow]", async (t) => {
   const metrics = createMetrics({ [writes]: 10, [`by-day ${writes}`]: 0.5 }, 3);
   const type = withFiles(t, { "t.json": createTable(), "m.csv": metrics });
   t.regex((await type(`plan ${input}`)).answer, /^Yes/);
@@ -257,7 +257,7 @@ test("a No does not let a cost limit pass on a part of the log", async (t) => {
   }
 });
 
-test("fewer skipped lines matter if the target would be missed with them", async (t) => {
+test("fewer skipped lines matter if the target would be missed with them [slow]", async (t) => {
   // 6 of the 10 requests per second can be replayed.
   const type = withFiles(t, {
     "l.csv": createLog(
@@ -286,7 +286,7 @@ test("a skipped batch counts with the size that its line states", async (t) => {
   t.deepEqual([await plan("small.csv"), await plan("large.csv")], [0, 2]);
 });
 
-test("one bad line among many leaves the answer and the advice as they are", async (t) => {
+test("one bad line among many leaves the answer and the advice as they are [slow]", async (t) => {
   const type = withFiles(t, {
     "l.csv": createLog(
       900,
@@ -327,7 +327,7 @@ test("a log that cannot be read to its end has an unknown answer", async (t) => 
   t.regex(answer, /^Unknown\. The plan leaves out the part of the log that cannot be read/);
 });
 
-test("the bill and the answer have one cost if reads miss items that were not preloaded", async (t) => {
+test("the bill and the answer have one cost if reads miss items that were not preloaded [slow]", async (t) => {
   const type = withFiles(t, {});
   const command = `${run} --rate 40/s --writes 0 --keys 1M --item-bytes 20KB --duration 1s --bill`;
   const { capacity, bill } = (await type(command)).json;

@@ -32,7 +32,7 @@ const cloudTrail = (...events: readonly (readonly [name: string, parameters: obj
     })),
   });
 
-test("the bill covers the whole length of the metrics, at their stated period", async (t) => {
+test("the bill covers the whole length of the metrics, at their stated period [slow]", async (t) => {
   const bill = async (text: string) => (await run(t, text, "--bill --no-report")).text;
   // 120 writes in 10 minutes are 525,600 per month, at $0.625 per million.
   t.regex(await bill(metrics(60, [0, 0], [4, 120], [9, 0])), /total per month \$0\.32[89]/);
@@ -41,7 +41,7 @@ test("the bill covers the whole length of the metrics, at their stated period", 
   t.regex(await bill(metrics(60, [0, 240], [5, 240])), /Provisioned: 6 WCU/);
 });
 
-test("a log is read against the table's name and key schema, also on replay", async (t) => {
+test("a log is read against the table's name and key schema, also on replay [slow]", async (t) => {
   const log = cloudTrail(
     ["PutItem", { tableName: "audit", key: { id: "x" } }],
     ...["p0", "p1", "p2", "p3"].map(

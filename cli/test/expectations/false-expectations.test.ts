@@ -196,7 +196,7 @@ const subjects = Object.entries(kinds).flatMap(([name, kind]) =>
 );
 
 for (const [index, { name, kind, place, content, flags = "" }] of subjects.entries())
-  test.serial(`${name} in ${place} never passes in silence`, async (t) => {
+  test.serial(`${name} in ${place} never passes in silence [check]`, async (t) => {
     const isModule = typeof content === "string";
     const [file, text] = isModule
       ? ["./mine.mjs", content]

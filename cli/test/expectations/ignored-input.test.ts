@@ -152,7 +152,7 @@ test("every key of a scenario file has a sample", (t) => {
 
 for (const path of Object.keys(samples)) {
   const reason = withoutEffect[path];
-  test(`${path} ${reason ? `has no effect, because ${reason}` : "is used or named"}`, async (t) => {
+  test(`${path} ${reason ? `has no effect, because ${reason}` : "is used or named"} [check]`, async (t) => {
     const { out: help } = await createTestCli(t).type("run", "--help-all");
     const ways = await listIgnoringWays(t, path, help);
     if (reason) t.true(ways.includes("file"), "remove the key from withoutEffect");

@@ -58,7 +58,7 @@ for (const [place, [code, systems]] of Object.entries({
     "dynamodb",
   ],
 }))
-  test(`compare fails the check of ${place} in its own column only`, async (t) => {
+  test(`compare fails the check of ${place} in its own column only [check]`, async (t) => {
     const { type } = createProject(t, { "a.mjs": code! });
     const { code: exitCode, out } = await type(`compare ./a.mjs ${compared} ${systems} --json`);
     t.is(exitCode, 1);
@@ -68,7 +68,7 @@ for (const [place, [code, systems]] of Object.entries({
     );
   });
 
-test("a fault matrix applies a bound from a path or a copy, and names an expected failure", async (t) => {
+test("a fault matrix applies a bound from a path or a copy, and names an expected failure [check]", async (t) => {
   const copy = { demonstration: true, systems: ["dynamodb-partition"], workload: { rate: "3/s" } };
   const { type } = createProject(t, {
     "bound.yaml": JSON.stringify({ ...copy, expect: { maxOutage: "1ms" } }),
@@ -105,7 +105,7 @@ test("a bound that is added to a copy applies under a listed value of a control 
 });
 
 for (const answer of [undefined, "It depends."])
-  test(`a varied setting fails the bound of a demonstration ${answer ? "with" : "without"} an answer`, async (t) => {
+  test(`a varied setting fails the bound of a demonstration ${answer ? "with" : "without"} an answer [check]`, async (t) => {
     const file = {
       ...{ demonstration: true, answer, systems: ["dynamodb"], duration: "12s" },
       workload: { rate: "20/s", writes: "100%" },
@@ -128,7 +128,7 @@ for (const [label, command, code] of [
     formatModule("{ system: q.cassandra(), expect: [q.holds(q.noLostUpdates)] }"),
   ],
 ])
-  test(`${command} is unknown if "${label}" has nothing to examine in ten runs`, async (t) => {
+  test(`${command} is unknown if "${label}" has nothing to examine in ten runs [check]`, async (t) => {
     const { type } = createProject(t, { "a.mjs": code! });
     for (const [seeds, verdict] of [
       [3, "holds"],
@@ -139,7 +139,7 @@ for (const [label, command, code] of [
     }
   });
 
-test("a sweep need not exercise every guarantee of a protocol", async (t) => {
+test("a sweep need not exercise every guarantee of a protocol [check]", async (t) => {
   const { type } = createProject(t, { "a.mjs": formatProtocol({ guarantee: "q.noLostUpdates" }) });
   t.regex(
     (await type("sweep ./a.mjs --seeds 10 --jobs 1")).text,
@@ -160,7 +160,7 @@ for (const words of [
   "protocol a.mjs",
   ...coreScenarios.map((name) => `scenario a.yaml --from ${name}`),
 ])
-  test(`the unedited file of new ${words} passes under common flags`, async (t) => {
+  test(`the unedited file of new ${words} passes under common flags [check]`, async (t) => {
     const { type } = createProject(t);
     await type(`new ${words}`);
     for (const flags of commonFlags) {
@@ -180,7 +180,7 @@ test("run and compare name the limit of a system that they leave out", async (t)
     );
 });
 
-test("compare --pacelc has its own faults, so it names a module's check", async (t) => {
+test("compare --pacelc has its own faults, so it names a module's check [check]", async (t) => {
   const { type } = createProject(t, {
     "a.mjs": formatModule(`{ system: q.dynamodb(), ${failing} }`),
   });

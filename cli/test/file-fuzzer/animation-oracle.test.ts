@@ -31,7 +31,7 @@ test("an isolated client's timeout is shown at its time, with its retry", async 
   t.false(markup.includes('<path class="film-cut"'));
 });
 
-test("PostgreSQL's outage shows the promotion that ended it", async (t) => {
+test("PostgreSQL's outage shows the promotion that ended it [slow]", async (t) => {
   const file = {
     systems: ["postgres"],
     workload: { rate: "10/s", keys: 20 },
@@ -45,7 +45,7 @@ test("PostgreSQL's outage shows the promotion that ended it", async (t) => {
   );
 });
 
-test("a Region's lag ends with the write's arrival, and embedded text has display names", async (t) => {
+test("a Region's lag ends with the write's arrival, and embedded text has display names [slow]", async (t) => {
   const file = {
     systems: ["dynamodb"],
     table: { regions: ["us-west-2", "ap-south-1"] },
@@ -70,7 +70,7 @@ test("a delayed write says what it waited for", async (t) => {
   );
 });
 
-test("a lag follows a transaction's item, and an item that expires on the way", async (t) => {
+test("a lag follows a transaction's item, and an item that expires on the way [slow]", async (t) => {
   const regions = ["us-east-1", "us-east-2"];
   const base = {
     systems: ["dynamodb"],
@@ -111,7 +111,7 @@ test("an outage without a takeover shows a failed request", async (t) => {
   t.is(films!["outage-1"]!.steps.at(-1)!.name, "transaction times out");
 });
 
-test("an outage's animation shows a write from within the outage", async (t) => {
+test("an outage's animation shows a write from within the outage [slow]", async (t) => {
   const file = {
     systems: ["dynamodb", "cassandra"],
     topology: { zones: { a: {}, b: { nodes: 2 }, c: {} }, placement: "random-keys" },
@@ -124,7 +124,7 @@ test("an outage's animation shows a write from within the outage", async (t) => 
   t.deepEqual([...checkAnimation(recording!.films![incident.id]!, incident, recording!)], []);
 });
 
-test("a global table's GSI lag ends with the update's arrival in its Region", async (t) => {
+test("a global table's GSI lag ends with the update's arrival in its Region [slow]", async (t) => {
   const indexes = [{ name: "by-state", partitionKey: "state" }];
   const file = {
     systems: ["dynamodb"],

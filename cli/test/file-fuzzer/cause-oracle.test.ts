@@ -3,7 +3,7 @@ import { createTestCli } from "../../commands.test-helper.ts";
 import { checkCauses } from "./cause-oracle.test-helper.ts";
 import { type FileRun, runFile } from "./file-run.test-helper.ts";
 
-test("the cause oracle notices a cause that outlasts its setting or its fault", async (t) => {
+test("the cause oracle notices a cause that outlasts its setting or its fault [slow]", async (t) => {
   const file = {
     systems: ["dynamodb", "mongodb", "postgres:on"],
     workload: { rate: "5/s", writes: "100%" },

@@ -29,7 +29,7 @@ async function runGlobalTable(t: ExecutionContext) {
   return ((await runFile(createTestCli(t), file, 1)) as FileRun).cases[0]!;
 }
 
-test("each history oracle notices a falsified result", async (t) => {
+test("each history oracle notices a falsified result [slow]", async (t) => {
   const run = await runGlobalTable(t);
   const falsifications: Record<string, (copy: FileData) => unknown> = {
     verdict: (copy) => Object.assign(copy, { verdict: "broken" }),
@@ -124,7 +124,7 @@ test("a failing file shrinks to the keys that cause the failure", async (t) => {
   );
 });
 
-test("a permanent fault stays permanent with a workload flag", async (t) => {
+test("a permanent fault stays permanent with a workload flag [slow]", async (t) => {
   const file = {
     systems: ["mongodb"],
     workload: { rate: "10/s", writes: "100%" },

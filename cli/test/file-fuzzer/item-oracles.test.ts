@@ -4,7 +4,7 @@ import { type FileRun, runFile } from "./file-run.test-helper.ts";
 import { itemOracles } from "./item-oracles.test-helper.ts";
 
 for (const topology of [{}, { regions: ["us-east-1", "us-west-2", "eu-west-1"] }]) {
-  test(`the item oracles pass across ${topology.regions ? "Regions" : "zones"}, and notice a falsified result`, async (t) => {
+  test(`the item oracles pass across ${topology.regions ? "Regions" : "zones"}, and notice a falsified result [slow]`, async (t) => {
     const file = {
       systems: ["dynamodb", "cassandra", "mongodb", "postgresql"],
       topology,

@@ -5,7 +5,7 @@ import { checkCutOff, checkEqualHistories } from "./outage-oracles.test-helper.t
 import { isThrottled } from "./recount.test-helper.ts";
 
 for (const system of ["dynamodb", "cassandra:ALL", "mongodb", "postgres:on"])
-  test(`the outage oracles accept ${system}, and notice a wrong outage`, async (t) => {
+  test(`the outage oracles accept ${system}, and notice a wrong outage [slow]`, async (t) => {
     const file = {
       systems: [system],
       workload: { rate: "10/s" },
@@ -23,7 +23,7 @@ for (const system of ["dynamodb", "cassandra:ALL", "mongodb", "postgres:on"])
     t.regex(await complain(checkCutOff), /^longestOutage passes when cut off/);
   });
 
-test("only throttling during an outage exempts it from the cut-off oracle", async (t) => {
+test("only throttling during an outage exempts it from the cut-off oracle [slow]", async (t) => {
   const file = {
     systems: ["dynamodb"],
     table: { wcu: 1, rcu: 1 },

@@ -9,7 +9,7 @@ async function listFailures(run: FileRun): Promise<string[]> {
   return failures;
 }
 
-test("the outcome oracle passes on a rollback, and notices expectations that miss it", async (t) => {
+test("the outcome oracle passes on a rollback, and notices expectations that miss it [slow]", async (t) => {
   const file = {
     systems: ["mongodb:w:1+local"],
     workload: { rate: "10/s", keys: 3 },

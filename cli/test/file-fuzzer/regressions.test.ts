@@ -10,7 +10,10 @@ import { type FileRun, runFile } from "./file-run.test-helper.ts";
 const folder = new URL("regressions/", import.meta.url);
 
 for (const name of readdirSync(folder)) {
-  test(`${name} passes the oracles`, async (t) => {
+  const tier = /^(slow-writes-without-faults|write-beside-one-slow-read)\./.test(name)
+    ? ""
+    : " [slow]";
+  test(`${name} passes the oracles${tier}`, async (t) => {
     const file = parse(readFileSync(new URL(name, folder), "utf8"));
     // The defects were found with these values. A newer file can set them to `random`.
     file.topology = { timerPhases: "fixed", placement: "fixed", ...file.topology };

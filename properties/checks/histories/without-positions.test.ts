@@ -99,7 +99,7 @@ function hasFreshOrder({ operations }: History, order: readonly Operation[] = []
     );
 }
 
-test("a correct history without positions fails no check", (t) => {
+test("a correct history without positions fails no check [slow]", (t) => {
   const random = createStreams(1)("right");
   for (let round = 0; round < 1_000; round += 1) {
     const right = drawHistory(random, false);

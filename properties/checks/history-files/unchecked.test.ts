@@ -60,7 +60,7 @@ test("many mild anomalies do not hide a severe one of the same name", (t) => {
   t.is(check([...mild, "txn [[:w :y 1] [:r :y nil]]"], { level }).verdict, "broken");
 });
 
-test("levels stronger than the requested one get only a short search", (t) => {
+test("levels stronger than the requested one get only a short search [slow]", (t) => {
   // A long fork that only the search for an order finds, after enough transactions to make that costly.
   const filler = Array.from({ length: 1_500 }, (_, key) => `txn [[:w ${key} 1]]`);
   const writes = [

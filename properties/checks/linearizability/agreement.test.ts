@@ -9,7 +9,7 @@ import { replay } from "./replay.ts";
 
 const rounds = 8_000;
 
-test(`the fast checker agrees with brute force on ${rounds} random histories`, (t) => {
+test(`the fast checker agrees with brute force on ${rounds} random histories [slow]`, (t) => {
   const random = createStreams(20_220_711)("agreement");
   const count = { holds: 0, broken: 0, open: 0, conditional: 0, refused: 0 };
   for (let round = 0; round < rounds; round += 1) {

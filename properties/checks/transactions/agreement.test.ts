@@ -15,32 +15,32 @@ const rounds = 2_500;
 /** Read uncommitted has no definition in terms of commit orders. */
 const compared = transactionModels.filter((model) => model !== "read-uncommitted");
 
-test(`the list checker agrees with brute force on ${rounds} histories`, (t) => {
+test(`the list checker agrees with brute force on ${rounds} histories [slow]`, (t) => {
   compare(t, "lists", false, ({ lists, bareLists }) => [checkListAppend(lists), bareLists]);
 });
 
-test(`the list checker with sessions agrees with brute force on ${rounds} histories`, (t) => {
+test(`the list checker with sessions agrees with brute force on ${rounds} histories [slow]`, (t) => {
   compare(t, "lists in sessions", true, ({ lists, bareLists }) => [
     checkListAppend(lists, { sessions: true }),
     bareLists,
   ]);
 });
 
-test(`the known-version checker agrees with brute force on ${rounds} histories`, (t) => {
+test(`the known-version checker agrees with brute force on ${rounds} histories [slow]`, (t) => {
   compare(t, "versions", false, ({ versions, bareVersions }) => [
     checkKnownVersions(versions),
     bareVersions,
   ]);
 });
 
-test(`the known-version checker with sessions agrees with brute force on ${rounds} histories`, (t) => {
+test(`the known-version checker with sessions agrees with brute force on ${rounds} histories [slow]`, (t) => {
   compare(t, "sessions", true, ({ versions, bareVersions }) => [
     checkKnownVersions(versions, { sessions: true }),
     bareVersions,
   ]);
 });
 
-test(`the register checker agrees with brute force on ${rounds} histories`, (t) => {
+test(`the register checker agrees with brute force on ${rounds} histories [slow]`, (t) => {
   compare(t, "registers", true, ({ registers, bareRegisters }) => [
     checkRegisters(registers),
     bareRegisters,

@@ -92,7 +92,7 @@ function runTrial(trial: Trial) {
   return { marks, broken: properties.filter(({ verdict }) => verdict === "broken") };
 }
 
-test("a group that loses a member heals, and the lost member is discarded when it returns", (t) => {
+test("a group that loses a member heals, and the lost member is discarded when it returns [slow]", (t) => {
   const { marks, broken } = runTrial({ scrubbed: true });
   t.deepEqual(broken, []);
   for (const mark of ["log-replica-joined", "replica-healed", "replica-given-up"]) {
@@ -102,14 +102,14 @@ test("a group that loses a member heals, and the lost member is discarded when i
   t.true((marks.get("scrub-agrees") ?? 0) > 0);
 });
 
-test("rebuild time depends on size, so an 8 GB storage replica is not ready after a few seconds", (t) => {
+test("rebuild time depends on size, so an 8 GB storage replica is not ready after a few seconds [slow]", (t) => {
   const { marks, broken } = runTrial({ ballast: 8_000_000_000 });
   t.deepEqual(broken, []);
   t.true((marks.get("log-replica-joined") ?? 0) > 0);
   t.is(marks.get("replica-healed"), undefined);
 });
 
-test("a node that is updated hands over leadership and keeps its replicas", (t) => {
+test("a node that is updated hands over leadership and keeps its replicas [slow]", (t) => {
   const { marks, broken } = runTrial({ updated: true });
   t.deepEqual(broken, []);
   t.true((marks.get("handed-over") ?? 0) > 0);
@@ -117,7 +117,7 @@ test("a node that is updated hands over leadership and keeps its replicas", (t) 
   t.is(marks.get("leader-suspected"), undefined);
 });
 
-test("a scrub finds the divergent replica and rebuilds it from a snapshot", (t) => {
+test("a scrub finds the divergent replica and rebuilds it from a snapshot [slow]", (t) => {
   const { marks } = runTrial({ bugs: ["follower-applies-wrong-value"], scrubbed: true });
   t.true((marks.get("scrub-mismatch") ?? 0) > 0);
   t.true((marks.get("replica-rebuilt") ?? 0) > 0);
@@ -134,7 +134,7 @@ const trials: readonly (readonly [Bug, Trial])[] = [
 ];
 
 for (const [bug, trial] of trials) {
-  test(`${bug} is caught by ${bugs[bug].caughtBy}`, (t) => {
+  test(`${bug} is caught by ${bugs[bug].caughtBy} [slow]`, (t) => {
     const { broken } = runTrial({ ...trial, bugs: [bug] });
     const names = broken.map(({ name }) => name);
     t.true(names.includes(bugs[bug].caughtBy), `broken: ${names.join(", ") || "nothing"}`);

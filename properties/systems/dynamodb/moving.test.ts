@@ -73,11 +73,11 @@ function wrongWith(faults: readonly FaultSpec[], seed: number): string[] {
     .map(({ name, reason }) => `${name}: ${reason}`);
 }
 
-test("a replica on an overloaded node is rebuilt elsewhere and then removed", (t) => {
+test("a replica on an overloaded node is rebuilt elsewhere and then removed [slow]", (t) => {
   t.deepEqual(wrongWith([], 1), []);
 });
 
-test("a control plane that crashes during a move restarts the move", (t) => {
+test("a control plane that crashes during a move restarts the move [slow]", (t) => {
   const lost = crash({ machine: "control", from: seconds(4), until: seconds(5) });
   t.deepEqual(wrongWith([lost], 2), []);
 });

@@ -16,7 +16,7 @@ function checkSurvival(bug?: string) {
   return { verdict, lost: cases[0]!.metrics.lost };
 }
 
-test("a put of an item's preloaded value is not replicated, so an earlier write can win", (t) => {
+test("a put of an item's preloaded value is not replicated, so an earlier write can win [slow]", (t) => {
   t.deepEqual(checkSurvival(), { verdict: "holds", lost: 1 });
   t.is(checkSurvival("stamped-without-a-change").verdict, "broken");
 });

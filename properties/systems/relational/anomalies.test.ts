@@ -174,7 +174,7 @@ const expected = {
 } as const satisfies Readonly<Record<string, readonly AnomalyName[]>>;
 
 for (const [level, allowed] of Object.entries(expected)) {
-  test(`${level} shows exactly the anomalies that it allows within ${seeds} seeds`, (t) => {
+  test(`${level} shows exactly the anomalies that it allows within ${seeds} seeds [slow]`, (t) => {
     const found = findAnomalies(level);
     t.deepEqual([...found.keys()].sort(compare), [...allowed].sort(compare), shown(found));
   });

@@ -97,7 +97,7 @@ for (const [scenario, expected] of [
   [gapLocks, ["gap deadlock false", "no conflict false"]],
   [lockTimeout, ["lock wait timeout true", "lock wait timeout false"]],
 ] as const) {
-  test(`${scenario.name}: the drawn transactions match the history`, (t) => {
+  test(`${scenario.name}: the drawn transactions match the history [slow]`, (t) => {
     for (const seed of [2, 3, 4]) {
       for (const [index, recording] of record(scenario, seed).cases.entries()) {
         const { transactions } = recording.examples!;
@@ -115,7 +115,7 @@ for (const [scenario, expected] of [
   [truncation, ["false-conflict", "sequential"]],
   [clockSkew, ["later-write-lost"]],
 ] as const) {
-  test(`${scenario.name}: the drawn versions match the history`, (t) => {
+  test(`${scenario.name}: the drawn versions match the history [check]`, (t) => {
     for (const seed of [2, 3]) {
       const { cases } = record(scenario, seed, expected.length);
       t.deepEqual(

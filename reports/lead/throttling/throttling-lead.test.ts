@@ -16,7 +16,7 @@ function render({ result, cases: recordings }: RunRecording): string | undefined
   return picture && `${notes}${picture}`.replaceAll("\u00a0", " ");
 }
 
-test("the rows follow the limit of the incident", (t) => {
+test("the rows follow the limit of the incident [slow]", (t) => {
   const capacity = { mode: "provisioned", read: 5, write: 10 } as const;
   const recording = recordTableRun({ capacity }, {}, { burstSeconds: 0 }).cases[0]!;
   const throttled = recording.demand!.resources.find(({ throttling }) => throttling.length > 0)!;
@@ -27,7 +27,7 @@ test("the rows follow the limit of the incident", (t) => {
   t.deepEqual(listNames({ resource: { kind: "table", name: "d" } }), ["a", "b", "d"]);
 });
 
-test("names the table's limit, and counts the throttled writes of the history", (t) => {
+test("names the table's limit, and counts the throttled writes of the history [slow]", (t) => {
   const run = recordTableRun(
     { capacity: { mode: "provisioned", read: 5, write: 10 } },
     {},
@@ -42,13 +42,13 @@ test("names the table's limit, and counts the throttled writes of the history", 
   t.true(picture.includes("No partition hit its own limit"));
 });
 
-test("shows the hot partition with its key as text, and summarizes the others", (t) => {
+test("shows the hot partition with its key as text, and summarizes the others [slow]", (t) => {
   const keys = hotSpot({ share: 0.8, of: ["<hot>"], others: uniformKeys({ keys: 500 }) });
   const picture = render(recordTableRun({ partitions: 4 }, { keys }, { partitionWriteLimit: 15 }))!;
   t.regex(picture, /Hot partition.*Key “&lt;hot&gt;”.* 15 WCU.*Busiest of 3 other partitions/s);
 });
 
-test("shows the headroom of a table that is not throttled", (t) => {
+test("shows the headroom of a table that is not throttled [slow]", (t) => {
   const picture = render(recordTableRun({}))!;
   t.regex(picture, /Not throttled.*↑ limit 4,000 WCU/s);
   t.false(picture.includes(">throttled<"));
@@ -58,7 +58,7 @@ test("there is no picture for a system without capacity units", (t) => {
   t.is(render(sampleNothing()), undefined);
 });
 
-test("the demand on a throttled GSI includes the updates that wait in its backlog", (t) => {
+test("the demand on a throttled GSI includes the updates that wait in its backlog [slow]", (t) => {
   const capacity = { mode: "provisioned", read: 5, write: 5 } as const;
   const [recording] = recordTableRun(
     { indexes: [{ name: "by-status", key: "status", capacity, projection: "keys-only" }] },

@@ -26,7 +26,7 @@ const isCaught = (name: string, isOn: boolean, seed: number, property: typeof li
 };
 
 for (const [bug, seed] of Object.entries(seeds)) {
-  test(`${bug} fails the log-order check, which passes without the bug`, (t) => {
+  test(`${bug} fails the log-order check, which passes without the bug [slow]`, (t) => {
     t.true(isCaught(bug, true, seed, logOrderIsLinearizable));
     t.true(isCaught(bug, true, seed, linearizable));
     t.false(isCaught(bug, false, seed, logOrderIsLinearizable));

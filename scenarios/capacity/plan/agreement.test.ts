@@ -17,12 +17,12 @@ const listDisagreements = (seed: number) => {
 };
 
 for (const seed of [1, 2]) {
-  test(`the plan agrees with the event simulation on drawn case ${seed}`, (t) => {
+  test(`the plan agrees with the event simulation on drawn case ${seed} [slow]`, (t) => {
     t.deepEqual(listDisagreements(seed).texts, []);
   });
 }
 
-test("the plan agrees with the event simulation on 50 drawn cases, or has a caveat", (t) => {
+test("the plan agrees with the event simulation on 50 drawn cases, or has a caveat [slow]", (t) => {
   t.timeout(300_000);
   const cases = Array.from({ length: 50 }, (_, index) => listDisagreements(1_001 + index));
   t.deepEqual(
@@ -34,7 +34,7 @@ test("the plan agrees with the event simulation on 50 drawn cases, or has a cave
   t.true(cases.filter(({ hasCaveat }) => hasCaveat).length <= 8);
 });
 
-test("eventually consistent reads split a partition in the plan and in the event simulation", (t) => {
+test("eventually consistent reads split a partition in the plan and in the event simulation [slow]", (t) => {
   // A partition serves 120 reads per second, and a split takes about 25 s.
   const limits = {
     partitionReadLimit: "60",
@@ -65,7 +65,7 @@ test("eventually consistent reads split a partition in the plan and in the event
 });
 
 for (const seed of [5_008, 5_143, 9_193]) {
-  test(`the plan agrees on drawn case ${seed} without a caveat`, (t) => {
+  test(`the plan agrees on drawn case ${seed} without a caveat [check]`, (t) => {
     t.deepEqual(listDisagreements(seed), { texts: [], hasCaveat: false });
   });
 }

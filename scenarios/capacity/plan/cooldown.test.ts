@@ -48,18 +48,18 @@ function plan(cooldown: number, rate: string, flags = {}): number {
   return planCapacity({ table: readTable(cooldown), load, changes }).usage.capacity.write;
 }
 
-test("a template's scale-in cooldown delays the second decrease in a plan", (t) => {
+test("a template's scale-in cooldown delays the second decrease in a plan [slow]", (t) => {
   t.true(plan(600, twoDrops) > plan(0, twoDrops) + 3);
   t.is(plan(1, twoDrops), plan(0, twoDrops));
   const range = { wcu: "2..90:50%" };
   t.true(plan(600, twoDrops, range) > plan(0, twoDrops, range) + 3);
 });
 
-test("an increase ends the scale-in cooldown in a plan", (t) => {
+test("an increase ends the scale-in cooldown in a plan [slow]", (t) => {
   t.is(plan(600, dropRiseDrop), plan(0, dropRiseDrop));
 });
 
-test("the event simulation applies the same cooldown", (t) => {
+test("the event simulation applies the same cooldown [slow]", (t) => {
   const findFinalCapacity = (cooldown: number, rate: string): number => {
     const { load } = parseWorkloadFlags({ rate, writes: "1" });
     const base = myTable.about!(readTable(cooldown));

@@ -252,7 +252,7 @@ test("an option that the plan does not model is an error or a caveat", (t) => {
   t.regex(planCapacity({ changes: { leaderLease: "3s" } }).caveats.join(), /leaderLease/);
 });
 
-test("the flags of the worst moment make the event simulation throttle too", (t) => {
+test("the flags of the worst moment make the event simulation throttle too [slow]", (t) => {
   const table = { indexes: [gsi] };
   const load = { wcu: "200", indexWcu: "20", writes: "1", keys: "100", rate: "10/s:1h,40/s:1h" };
   const { worstMoment } = planCapacity({ table, load });

@@ -126,7 +126,7 @@ test("a preset on the user's table starts with its items, as in the plan", (t) =
   t.is(deployment.stored?.length, 1_000);
 });
 
-test("splits spread a hot GSI key over inserted items, in both models", (t) => {
+test("splits spread a hot GSI key over inserted items, in both models [slow]", (t) => {
   const changes = {
     ...{ partitionWriteLimit: "50", burstSeconds: "0", consumptionWindow: "2" },
     ...{
@@ -182,7 +182,7 @@ test("an INCLUDE entry is no larger than its item", (t) => {
   t.is(sumUnits(usage, "write"), 2 * served.length);
 });
 
-test("the event simulation inserts where the plan does", (t) => {
+test("the event simulation inserts where the plan does [slow]", (t) => {
   const overwrites: readonly Flags[] = [{}, { keys: "sequential:1000" }, { keys: "40k" }];
   for (const flags of [...inserts, ...overwrites]) {
     const load = { rate: "100/s", writes: "1", length: "4s", ...flags };
@@ -193,7 +193,7 @@ test("the event simulation inserts where the plan does", (t) => {
   }
 });
 
-test("both models throttle the same share of inserts behind a GSI", (t) => {
+test("both models throttle the same share of inserts behind a GSI [slow]", (t) => {
   const load = { rate: "100/s", writes: "1", keys: "1G", length: "40s" };
   const { throttledShare } = runEvents({ table: underprovisioned, load });
   t.true(throttledShare > 0.5);

@@ -11,7 +11,7 @@ function checkRoundTrip(t: ExecutionContext, name: string, seed: number, minutes
 
 // Odd seeds export JSON, and even seeds export CSV.
 for (const [position, name] of situationNames.entries()) {
-  test(`a simulated table's metrics give its throttling and cost: ${name}`, (t) => {
+  test(`a simulated table's metrics give its throttling and cost: ${name} [slow]`, (t) => {
     t.timeout(120_000);
     checkRoundTrip(t, name, 101 + position, 8);
   });

@@ -40,7 +40,7 @@ test("an abandoned scan leaves most of the capacity to other reads", (t) => {
   t.true(throttledShare > 0.02 && throttledShare < 0.2, `${throttledShare}`);
 });
 
-test("rare scans throttle as many requests in the plan as in the event simulation", (t) => {
+test("rare scans throttle as many requests in the plan as in the event simulation [slow]", (t) => {
   const options = {
     load: { ...rareScans, rcu: "10", keys: "2500", requests: "get=99,scan=1", rate: "1/s:1500s" },
     changes: { burstSeconds: "50" },
@@ -79,7 +79,7 @@ const throttledTransactions: readonly PlanOptions["load"][] = [
 ];
 
 for (const flags of throttledTransactions) {
-  test(`the plan throttles ${flags!.requests} as the event simulation does`, (t) => {
+  test(`the plan throttles ${flags!.requests} as the event simulation does [check]`, (t) => {
     const options = { load: { ...flags, keys: "100k", items: "0", itemBytes: "1000B" } };
     const [events, plan] = [
       runEvents(options).throttledShare,
@@ -89,7 +89,7 @@ for (const flags of throttledTransactions) {
   });
 }
 
-test("the plan estimates the conflicts of transactions on one item", (t) => {
+test("the plan estimates the conflicts of transactions on one item [slow]", (t) => {
   const options = {
     load: { requests: "transact-put=1,transact-get=1", keys: "1", rate: "200/s:5s" },
   };
@@ -97,7 +97,7 @@ test("the plan estimates the conflicts of transactions on one item", (t) => {
   t.true(isNear(planCapacity(options).conflictedRequests!, conflicts, 0.2), `${conflicts}`);
 });
 
-test("transactions make auto scaling raise the capacity", (t) => {
+test("transactions make auto scaling raise the capacity [slow]", (t) => {
   const { usage } = runEvents({
     load: {
       requests: "transact-put",
@@ -193,7 +193,7 @@ test("auto scaling has a caveat only if the load is close to an alarm's threshol
   t.is(listCaveats("40/s:3min,500/s:10min"), "");
 });
 
-test("an increasing GSI sort key keeps a hot key on one partition in both models", (t) => {
+test("an increasing GSI sort key keeps a hot key on one partition in both models [slow]", (t) => {
   const options = {
     table: { indexes: [{ ...index, sortKey: "at" }] },
     load: {

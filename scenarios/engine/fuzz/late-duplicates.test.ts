@@ -46,7 +46,7 @@ function createProtocol(remembers: boolean) {
   });
 }
 
-test("a client's request is replayed after the server's restart", (t) => {
+test("a client's request is replayed after the server's restart [slow]", (t) => {
   const options = { seeds: 100, shrinkBudget: 0 };
   const { message } = t.throws(() => fuzz(createProtocol(false), options), {
     instanceOf: CheckFailure,

@@ -149,7 +149,7 @@ test("a loop in which no time passes is a failure, although it exceeds the budge
   t.deepEqual(listFailedChecks("spins"), ["assertions"]);
 });
 
-test("faults name only the kinds of message that the servers send", (t) => {
+test("faults name only the kinds of message that the servers send [slow]", (t) => {
   const scenario = fuzzScenario("paxos", customGenerator(createPaxos("none")));
   const kinds = Array.from({ length: 60 }, (_, seed) =>
     prepare(scenario, { seed, changes: {} })[0]!.assembled.schedule.flatMap((spec) =>
@@ -171,14 +171,14 @@ for (const bug of [
   "stale-promise-counted",
   "reply-before-flush",
 ] as const) {
-  test(`${bug} is found in per-key Paxos`, (t) => {
+  test(`${bug} is found in per-key Paxos [check]`, (t) => {
     t.throws(() => fuzz(createPaxos(bug), { seeds: 400, shrinkBudget: 0 }), {
       instanceOf: CheckFailure,
     });
   });
 }
 
-test("correct per-key Paxos passes", (t) => {
+test("correct per-key Paxos passes [slow]", (t) => {
   t.is(fuzz(createPaxos("none"), { seeds: 60 }).runsWithFaults, 60);
 });
 

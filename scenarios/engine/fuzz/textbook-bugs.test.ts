@@ -10,7 +10,7 @@ import { simulate } from "../testing/simulate.ts";
 const listSeeds = (first: number) => Array.from({ length: 600 }, (_, index) => first + index);
 
 for (const bug of ["vote-not-persisted", "local-reads", "vote-by-log-length"]) {
-  test(`${bug} is found within 600 runs without an invariant, from five first seeds`, async (t) => {
+  test(`${bug} is found within 600 runs without an invariant, from five first seeds [slow]`, async (t) => {
     const raft = await loadRaftExample(t);
     const unchecked = underTest(raft, { ...raft.checks, invariants: [] });
     for (const first of [1, 1_001, 2_001, 3_001, 4_001]) {
@@ -20,7 +20,7 @@ for (const bug of ["vote-not-persisted", "local-reads", "vote-by-log-length"]) {
   });
 }
 
-test("Figure 8 is found with the log invariants, and its shrunk run fails too", async (t) => {
+test("Figure 8 is found with the log invariants, and its shrunk run fails too [slow]", async (t) => {
   const raft = await loadRaftExample(t);
   const error = t.throws(() => fuzz(raft, { bug: "commit-earlier-terms", seeds: 600 }), {
     instanceOf: CheckFailure,

@@ -33,10 +33,10 @@ function commitsReadOnly(generator: FuzzGenerator, level: string, min: number): 
   return count >= min;
 }
 
-test("generated MongoDB runs commit read-only transactions", (t) => {
+test("generated MongoDB runs commit read-only transactions [slow]", (t) => {
   t.true(commitsReadOnly(drawMongodbRun, "snapshot", 1));
 });
 
-test("some generated relational runs commit many serializable read-only transactions", (t) => {
+test("some generated relational runs commit many serializable read-only transactions [slow]", (t) => {
   t.true(commitsReadOnly(drawRelationalRun, "serializable", 70));
 });

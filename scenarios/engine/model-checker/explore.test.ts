@@ -78,7 +78,7 @@ const shortest: readonly (readonly [bug: string, property: string, steps: number
 ];
 
 for (const [bug, property, steps, bounds] of shortest) {
-  test(`${bug} is found in ${steps} steps`, (t) => {
+  test(`${bug} is found in ${steps} steps [check]`, (t) => {
     const { broken } = withBug(bug, bounds);
     t.is(broken?.property, property);
     t.is(broken?.steps.length, steps);

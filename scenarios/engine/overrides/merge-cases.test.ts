@@ -49,7 +49,7 @@ test("a label keeps only the parts of a name that the override has left", (t) =>
   t.is(labelGroups([["calm", "crash"]]), undefined);
 });
 
-test("an outcome is not stated for other faults or an edited case", async (t) => {
+test("an outcome is not stated for other faults or an edited case [slow]", async (t) => {
   const source = await parseCases();
   const readSubject = (scenario: Scenario) =>
     runScenario(scenario, { seed: 1, mode: "fast", record: false }).recording.result.subject;

@@ -33,7 +33,7 @@ test("random faults drop numeric expectations and control runs, but not a bug th
   );
 });
 
-test("every seed of a search has a fault, although the file's own random faults are rare", async (t) => {
+test("every seed of a search has a fault, although the file's own random faults are rare [slow]", async (t) => {
   const rare = await parseScenario(`systems: [dynamodb-partition]
 workload: { rate: 5/s, keys: 3 }
 randomFaults: { intensity: 0.2 }

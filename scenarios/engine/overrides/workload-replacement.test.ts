@@ -27,7 +27,7 @@ test("every write of a replayed log must be on every replica at the end", (t) =>
   t.deepEqual(asked(aRecordedDay), ["acknowledged-writes-survive", "replicas-converge"]);
 });
 
-test("a read-only workload gets only the checks that apply to it", (t) => {
+test("a read-only workload gets only the checks that apply to it [slow]", (t) => {
   const { cases, verdict, sentence } = runScenario(
     applyWorkloadOverrides(myTable, { writes: 0, length: seconds(1) }),
     { seed: 1, changes: {}, mode: "fast", record: false },

@@ -35,7 +35,7 @@ faults:
 duration: 28s`;
 
 for (const start of ["2s", "6s"])
-  test(`packet loss from ${start} is not blamed for the harm of a network partition`, (t) => {
+  test(`packet loss from ${start} is not blamed for the harm of a network partition [slow]`, (t) => {
     const { tests, texts, headline } = run(partition(start));
     t.regex(headline, /^28 writes lost .*; without the network partition: no writes lost$/);
     for (const each of tests) t.like(each, { relation: "single", faults: [0] });
@@ -57,7 +57,7 @@ duration: 13s`;
 const pause = (target: string) => `{ at: 3s, pause: ${target}, for: 6s }`;
 const slowDisk = "{ at: 3100ms, slow-disk: storage-c-1, factor: 2, for: 8s }";
 
-test("two pauses break a quorum together, and a slow disk has no part in it", (t) => {
+test("two pauses break a quorum together, and a slow disk has no part in it [slow]", (t) => {
   const { tests, texts, headline } = run(
     cassandra("QUORUM", `${pause("storage-a-1")}, ${pause("storage-b-1")}, ${slowDisk}`),
   );
@@ -69,7 +69,7 @@ test("two pauses break a quorum together, and a slow disk has no part in it", (t
   t.notRegex(texts.join(), /disk/);
 });
 
-test("each of two pauses suffices to stop writes to all replicas", (t) => {
+test("each of two pauses suffices to stop writes to all replicas [slow]", (t) => {
   const { tests, headline } = run(
     cassandra("ALL", `${pause("storage-a-1")}, ${pause("storage-b-1")}, ${slowDisk}`),
   );
@@ -80,7 +80,7 @@ test("each of two pauses suffices to stop writes to all replicas", (t) => {
   );
 });
 
-test("a fault that needs either of two others is not called the only cause", (t) => {
+test("a fault that needs either of two others is not called the only cause [slow]", (t) => {
   const others = "{ at: 3s, pause: storage-b-1, for: 5s }, { at: 3s, pause: storage-c-1, for: 5s }";
   const { tests } = run(cassandra("QUORUM", `${pause("storage-a-1")}, ${others}`));
   t.is(tests[0], undefined, "any two of three pauses suffice");
@@ -95,7 +95,7 @@ duration: 22s`);
   t.regex(headline, /the crash at 2\ss caused the outage only together with other faults/);
 });
 
-test("the text of a cause claims no more than its reruns measured", (t) => {
+test("the text of a cause claims no more than its reruns measured [slow]", (t) => {
   const { result, incidents } = run(cassandra("ALL", `${pause("storage-a-1")}, ${slowDisk}`));
   const describe = (test: CauseTest) =>
     describeCauseTest({ ...incidents[0]!, cause: { test } }, result.cases[0]!.faults)!.replaceAll(
@@ -119,7 +119,7 @@ test("the text of a cause claims no more than its reruns measured", (t) => {
   t.notRegex(describe({ relation: "joint", faults: [0, 1], without: [none, some] }), /together/);
 });
 
-test("a rare conflict without faults does not hide the cause of many", (t) => {
+test("a rare conflict without faults does not hide the cause of many [slow]", (t) => {
   const { tests } = run(`
 systems: [dynamodb]
 table: { regions: [us-east-1, eu-west-1] }
@@ -129,7 +129,7 @@ duration: 20s`);
   t.like(tests[0], { relation: "single", faults: [1] });
 });
 
-test("the cause of an outage says that the crashed follower was also a leader", (t) => {
+test("the cause of an outage says that the crashed follower was also a leader [slow]", (t) => {
   const { texts } = run(`
 systems: [dynamodb]
 table: { regions: [us-east-1, eu-west-1] }
@@ -139,7 +139,7 @@ duration: 8s`);
   t.regex(texts.join(), /a follower that leads another partition/);
 });
 
-test("each crash of the current leader causes its own outage", (t) => {
+test("each crash of the current leader causes its own outage [slow]", (t) => {
   const { incidents, texts } = run(`
 systems: [dynamodb]
 workload: { rate: 30/s }
@@ -170,7 +170,7 @@ duration: 14s`,
   t.notRegex(captions, /clock/);
 });
 
-test("a GSI's lag is not blamed on a crash that drops other messages", (t) => {
+test("a GSI's lag is not blamed on a crash that drops other messages [slow]", (t) => {
   const { tests, captions } = run(
     `
 systems: [dynamodb]
@@ -192,7 +192,7 @@ workload: { rate: ${rate}/s, writes: 100%, itemBytes: 30KB, keys: "hot:0.9:100" 
 faults: [{ at: 4s, crash: leader, for: 4s }, ${other}]
 duration: 12s`;
 
-test("throttled retries after a failover do not make the capacity answer No", (t) => {
+test("throttled retries after a failover do not make the capacity answer No [slow]", (t) => {
   for (const other of ["", "{ at: 3s, clock-offset: router-b-1, by: 5ms, for: 6s }"]) {
     const { result, texts, captions } = run(hotKey(30, other), { record: true });
     t.regex(texts.join(), /without the crash: no requests throttled/);
@@ -201,14 +201,14 @@ test("throttled retries after a failover do not make the capacity answer No", (t
   }
 });
 
-test("an overload is not excused by a fault", (t) => {
+test("an overload is not excused by a fault [slow]", (t) => {
   const { result, tests, headline } = run(hotKey(80));
   t.like(tests[0], { relation: "none", faults: [] });
   t.regex(headline, /even without faults: \d+ requests throttled/);
   t.regex(result.capacity!.sentence, /^No/);
 });
 
-test("the time after a primary stepped down is not called failure detection", (t) => {
+test("the time after a primary stepped down is not called failure detection [slow]", (t) => {
   const { incidents, texts } = run(
     `
 systems: [postgres]
@@ -228,7 +228,7 @@ duration: 200s`,
   t.regex(texts.join(), /waiting for the lock service/);
 });
 
-test("a short run with many incidents gets 25 reruns", (t) => {
+test("a short run with many incidents gets 25 reruns [slow]", (t) => {
   const pauses = Array.from(
     { length: 16 },
     (_, index) => `{ at: ${1 + 8 * index}s, pause: storage-a-1, for: 4s }`,
@@ -267,7 +267,7 @@ const harmless = [
   "packet-loss: 0.1%, between: [b, c]",
 ];
 
-test("in 200 runs, a harmless fault at a random time is rarely named as a cause", (t) => {
+test("in 200 runs, a harmless fault at a random time is rarely named as a cause [slow]", (t) => {
   const inputs = fc.tuple(
     fc.constantFrom(...harmful),
     fc.constantFrom(...harmless),
@@ -293,7 +293,7 @@ test("in 200 runs, a harmless fault at a random time is rarely named as a cause"
   t.true(right.length >= 0.9 * causes.length);
 });
 
-test("consecutive kills both cause one long outage, and a slow disk has no part in it", (t) => {
+test("consecutive kills both cause one long outage, and a slow disk has no part in it [slow]", (t) => {
   const { tests } = run(
     `
 systems: [cassandra:ALL]

@@ -99,7 +99,7 @@ test("rows that expire by TTL are not lost", (t) => {
   t.not(findLostWrites({ operations: history.operations }).length, 0);
 });
 
-test("rows that a job changes or deletes are not lost", (t) => {
+test("rows that a job changes or deletes are not lost [slow]", (t) => {
   const { cases } = simulate(deleteDuringUpdate, { seed: 4242 });
   t.true(cases.some(({ measures }) => measures.rowsDeletedByJobs!.value > 0));
   for (const { measures, evidence, properties } of cases) {

@@ -63,7 +63,7 @@ function pagesOf(load: Partial<Load>) {
 }
 
 for (const kind of ["scan", "query"] as const) {
-  test(`a filtered ${kind} returns a tenth of the items but consumes capacity for all that it read`, (t) => {
+  test(`a filtered ${kind} returns a tenth of the items but consumes capacity for all that it read [slow]`, (t) => {
     const asks = (paging: object) =>
       pagesOf({
         mix: { put: 0.9, [kind]: 0.1 },
@@ -82,7 +82,7 @@ for (const kind of ["scan", "query"] as const) {
   });
 }
 
-test("the limit counts items read, so a filter can produce an empty page that is not the last", (t) => {
+test("the limit counts items read, so a filter can produce an empty page that is not the last [slow]", (t) => {
   const { pages } = pagesOf({
     mix: { put: 0.9, scan: 0.1 },
     scans: { filterBy: "state", limit: 3 },
@@ -91,7 +91,7 @@ test("the limit counts items read, so a filter can produce an empty page that is
   t.true(pages.every(({ page }) => page!.read!.items <= 3));
 });
 
-test("scan segments are read in parallel and together cover the table", (t) => {
+test("scan segments are read in parallel and together cover the table [slow]", (t) => {
   const { pages, broken } = pagesOf({ mix: { put: 0.98, scan: 0.02 }, scans: { segments: 4 } });
   t.deepEqual(broken, []);
   const scans = new Map<string, typeof pages>();

@@ -94,7 +94,7 @@ test("without locks, think time causes lost updates, and the checker names the a
   t.not(sum, accounts * opening);
 });
 
-test("check mode processes the same events", (t) => {
+test("check mode processes the same events [slow]", (t) => {
   t.is(run("serializable", lockingStore(), "check").fingerprint, run("serializable").fingerprint);
 });
 

@@ -8,7 +8,7 @@ import type { Scenario } from "../scenario.ts";
 const record = (scenario: Scenario) =>
   runScenario(scenario, { seed: 1, changes: {}, mode: "fast", record: true }).recording;
 
-test("both linearizability checkers examine every operation and agree", (t) => {
+test("both linearizability checkers examine every operation and agree [slow]", (t) => {
   const { result, cases } = record({ ...oneLeader, cases: oneLeader.cases.slice(0, 1) });
   const rows = new Map(result.cases[0]!.properties.map((row) => [row.name, row]));
   const [searched, logged] = [rows.get("linearizable"), rows.get("linearizable-in-the-log")];
@@ -24,7 +24,7 @@ test("both linearizability checkers examine every operation and agree", (t) => {
   );
 });
 
-test("transactional writes are found in the log, whichever coordinator finished them", (t) => {
+test("transactional writes are found in the log, whichever coordinator finished them [slow]", (t) => {
   const [first] = dyingCoordinators.cases;
   const { cases } = record({ ...dyingCoordinators, cases: [first!] });
   const { finding, isComplete } = checkLogOrder(cases[0]!);

@@ -17,7 +17,7 @@ import { csvLog, jsonLog, twitterLog } from "./recorded-logs.test-helper.ts";
 const given = { seed: 7, changes: {}, mode: "fast", record: false } as const;
 
 for (const [name, lines] of Object.entries({ twitterLog, csvLog, jsonLog })) {
-  test(`a log stored outside memory gives the same result: ${name}`, (t) => {
+  test(`a log stored outside memory gives the same result: ${name} [slow]`, (t) => {
     const resultWith = (scratch?: Scratch) => {
       const options = scratch === undefined ? {} : { scratch };
       const log = readRequestLog(lines(), options);
@@ -40,14 +40,14 @@ test("a long log is sorted by time, and outlier timestamps are dropped", (t) => 
   t.deepEqual(read({ scratch: scratchInMemory(70) }), read({}));
 });
 
-test("external storage gives the same result for a run with a crash, retries and unanswered requests", (t) => {
+test("external storage gives the same result for a run with a crash, retries and unanswered requests [slow]", (t) => {
   const scratch = scratchInMemory(20);
   const long = runScenario(leaderCrash, { ...given, scratch }).recording.result;
   t.deepEqual(long, runScenario(leaderCrash, given).recording.result);
   t.true(scratch.taken > 0);
 });
 
-test("external storage gives the same request paths", async (t) => {
+test("external storage gives the same request paths [slow]", async (t) => {
   const scenario = await parseScenario(
     "systems: [dynamodb]\nworkload: { rate: 2000/s, keys: 1000 }\nduration: 8s",
   );
@@ -58,7 +58,7 @@ test("external storage gives the same request paths", async (t) => {
   t.deepEqual(recordWith({ scratch: scratchInMemory(70_000) }).paths, paths);
 });
 
-test("replicas are compared after more than 200,000 operations", (t) => {
+test("replicas are compared after more than 200,000 operations [slow]", (t) => {
   const lines = Array.from(
     { length: 200_001 },
     (_, index) => `${index * 500},${index % 100 === 0 ? "put" : "get"},key-${index % 1_001},100`,

@@ -47,11 +47,11 @@ function resultOf(table: Partial<TableSpec>, perSecond = 2_800): CaseResult {
 const servedOf = (capacity: Capacity): number | undefined =>
   resultOf({ capacity }).measures.requestsServed?.value;
 
-test("a new on-demand table serves 2,800 writes per second", (t) => {
+test("a new on-demand table serves 2,800 writes per second [slow]", (t) => {
   t.is(servedOf({ mode: "on-demand" }), 1);
 });
 
-test("a table provisioned with 3,000 WCU serves the same writes", (t) => {
+test("a table provisioned with 3,000 WCU serves the same writes [slow]", (t) => {
   t.is(servedOf({ mode: "provisioned", read: 3_000, write: 3_000 }), 1);
 });
 

@@ -19,7 +19,7 @@ const readsAlone = (count: number): string[] => [
 ];
 
 for (const count of [1, 300]) {
-  test(`a log of only ${count} reads fails no check, because empty replicas agree`, (t) => {
+  test(`a log of only ${count} reads fails no check, because empty replicas agree [check]`, (t) => {
     const workload = recorded({ log: readRequestLog(readsAlone(count)) });
     const { result } = runScenario(aRecordedDay, { ...plain, workload }).recording;
     t.is(result.verdict, "unknown", result.sentence);
@@ -30,7 +30,7 @@ for (const count of [1, 300]) {
 const stoppedAfter = (scenario: Scenario, seed: number, maxEvents: number) =>
   runScenario(scenario, { ...plain, seed, maxEvents }).recording.result;
 
-test("a stopped run is unknown wherever it stopped, and has no outage after that point", (t) => {
+test("a stopped run is unknown wherever it stopped, and has no outage after that point [slow]", (t) => {
   for (const [seed, maxEvents] of [
     [7, 300],
     [1, 3_000],
@@ -46,13 +46,13 @@ test("a stopped run is unknown wherever it stopped, and has no outage after that
   }
 });
 
-test("a read that finds no item after a delete is not stale", (t) => {
+test("a read that finds no item after a delete is not stale [slow]", (t) => {
   const { measures } = runScenario(aRecordedDay, plain).recording.result.cases[0]!;
   t.true(measures.eventualReadOk!.value > 100);
   t.is(measures.staleShare?.value, 0);
 });
 
-test("the log position of every write is recorded even if the log is truncated every few writes", (t) => {
+test("the log position of every write is recorded even if the log is truncated every few writes [slow]", (t) => {
   const changes = { recordsPerCheckpoint: "50", retainedLogRecords: "5" };
   for (const seed of [4, 9, 10, 51]) {
     const { result } = runScenario(anyWeather, { ...plain, seed, changes }).recording;
@@ -64,7 +64,7 @@ for (const [scenario, name, seed] of [
   [pathOfARequest, "routers know the way", 36],
   [savedCapacity, "60 s are kept", 6],
 ] as const) {
-  test(`${scenario.name}, ${name}: seed ${seed} is near the expected limit and passes`, (t) => {
+  test(`${scenario.name}, ${name}: seed ${seed} is near the expected limit and passes [slow]`, (t) => {
     const cases = scenario.cases.filter((each) => each.name === name);
     t.is(cases.length, 1);
     const { result } = runScenario({ ...scenario, cases }, { ...plain, seed }).recording;

@@ -20,7 +20,7 @@ const shapes = [
 ];
 
 for (const { name, lines, requests } of shapes) {
-  test(`a log of ${name} replays twice in a Region with the same fingerprint`, (t) => {
+  test(`a log of ${name} replays twice in a Region with the same fingerprint [slow]`, (t) => {
     const [once, again] = [replay(lines), replay(lines)];
     t.is(once.fingerprint, again.fingerprint);
     const { measures, verdict } = once.cases[0]!;
@@ -32,7 +32,7 @@ for (const { name, lines, requests } of shapes) {
   });
 }
 
-test("logs with different traffic patterns give different runs", (t) => {
+test("logs with different traffic patterns give different runs [slow]", (t) => {
   const fingerprints = shapes.map(({ lines }) => replay(lines).fingerprint);
   t.is(new Set(fingerprints).size, shapes.length);
 });

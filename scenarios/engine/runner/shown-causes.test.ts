@@ -26,7 +26,7 @@ function run(scenario: Scenario, options: Partial<RunOptions> = {}) {
   return { result, tested, headline: formatHeadline(describeOutcome(result)) };
 }
 
-test("a large run tests only the cause in its headline", (t) => {
+test("a large run tests only the cause in its headline [slow]", (t) => {
   const [shown, all] = [run(large), run(large, { testsCauses: true })];
   t.deepEqual(shown.tested, [[findHeadlineIncident(shown.result)!.incident.id], []]);
   t.true(all.tested.every(({ length }) => length > 1));
@@ -35,7 +35,7 @@ test("a large run tests only the cause in its headline", (t) => {
   t.deepEqual(run({ ...large, modelVersion: "0.8.0" }).tested[1], all.tested[1]);
 });
 
-test("a scenario's own outcome needs only the cause of what it states", (t) => {
+test("a scenario's own outcome needs only the cause of what it states [slow]", (t) => {
   const answering = (text: Parameters<typeof about>[1]) =>
     run({ ...large, answer: { outcome: [about("first", text)], result: [] } });
   t.deepEqual(answering((it) => it.figure("writeLatencyP50")).tested, [[], []]);
@@ -43,13 +43,13 @@ test("a scenario's own outcome needs only the cause of what it states", (t) => {
   t.deepEqual(tested, [[findHeadlineIncident(result)!.incident.id], []]);
 });
 
-test("a chosen incident and a failed case are tested", (t) => {
+test("a chosen incident and a failed case are tested [slow]", (t) => {
   t.deepEqual(run(large, { incident: "outage-2" }).tested[1], ["outage-2"]);
   const failing = { ...build(250, { maxOutage: "1s" }), lead: large.lead } as Scenario;
   t.true(run(failing).tested[1]!.length > 1);
 });
 
-test("a small run tests every cause", (t) => {
+test("a small run tests every cause [slow]", (t) => {
   const small = { ...build(20), lead: large.lead } as Scenario;
   t.deepEqual(run(small).tested, run(small, { testsCauses: true }).tested);
   t.true(run(small).tested[1]!.length > 1);

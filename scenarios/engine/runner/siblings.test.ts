@@ -75,6 +75,6 @@ test("log positions, capacity units and their metrics are omitted for a store wi
   t.not(verdicts["no-stale-reads"], "broken");
 });
 
-test("check mode processes the same events", (t) => {
+test("check mode processes the same events [slow]", (t) => {
   t.is(run(3, "check").fingerprint, run(3).fingerprint);
 });

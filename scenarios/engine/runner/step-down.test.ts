@@ -21,7 +21,7 @@ const measureOutage = ({ measures }: ReturnType<typeof runFirst>) =>
   ms(measures.longestOutage!.value);
 
 for (const [name, build, maxOutage] of systems) {
-  test(`the leader of ${name} steps down without waiting for a timeout`, (t) => {
+  test(`the leader of ${name} steps down without waiting for a timeout [check]`, (t) => {
     for (const seed of [1, 2, 3]) {
       const result = runFirst(build([{ at: "2s", "step-down": "leader" }]), seed);
       t.is(result.verdict, "holds");

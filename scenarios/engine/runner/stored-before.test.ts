@@ -36,7 +36,7 @@ const tables: Readonly<Record<string, Told>> = {
 };
 
 for (const [what, { table, judged = [] }] of Object.entries(tables)) {
-  test(`reads of 20,000 bytes consume 2.5 RCU from the start with ${what}`, (t) => {
+  test(`reads of 20,000 bytes consume 2.5 RCU from the start with ${what} [slow]`, (t) => {
     const load = { rate: [{ from: 100, to: 100 }], writes: 0.1, itemBytes: 20_000 };
     const scenario = applyWorkloadOverrides(myTable.about!(table), {
       ...load,
@@ -61,7 +61,7 @@ for (const [what, { table, judged = [] }] of Object.entries(tables)) {
   });
 }
 
-test("a conditional write knows the value of a preloaded item", (t) => {
+test("a conditional write knows the value of a preloaded item [slow]", (t) => {
   for (const table of [{}, { stream, regions, everywhere: true } as const]) {
     const requests = { mix: { conditionalUpdate: 1 } };
     const load = { rate: [{ from: 50, to: 50 }], keys: uniformKeys({ keys: 20 }), requests };

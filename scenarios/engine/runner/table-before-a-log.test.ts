@@ -47,7 +47,7 @@ test("preloaded items are in every partition and survive partition changes", (t)
   t.is(cases[0]!.measures.writeUnits?.value, 1_000);
 });
 
-test("a table is assumed to have served its log before, so it can serve the replay", (t) => {
+test("a table is assumed to have served its log before, so it can serve the replay [slow]", (t) => {
   const lines = Array.from({ length: 12_000 }, (_, at) => {
     return `${at / 6_000},PutItem,user-${at},100,`;
   });

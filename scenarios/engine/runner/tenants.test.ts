@@ -73,7 +73,7 @@ const verdicts = ({ result }: ReturnType<typeof run>) =>
 const of = (operations: readonly Operation[], name: string, phase: "load" | "audit" = "load") =>
   operations.filter((operation) => operation.tenant === name && operation.phase === phase);
 
-test("scans, and queries over time-sortable and random IDs, match what was written", (t) => {
+test("scans, and queries over time-sortable and random IDs, match what was written [slow]", (t) => {
   const mix = { put: 0.6, get: 0.1, update: 0.05, query: 0.2, scan: 0.02 };
   const done = run([
     tenant("shop", { mix, sort: timeSortable, table: "orders" }),
@@ -106,7 +106,7 @@ test("generated keys, pages and tenants are plain data that passes check mode", 
   t.deepEqual(run([few], { mode: "check" }).operations, run([few]).operations);
 });
 
-test("the newest orders, and the orders of the last second, each take one short query", (t) => {
+test("the newest orders, and the orders of the last second, each take one short query [slow]", (t) => {
   const mix = { put: 0.7, query: 0.3 };
   const keys = uniformKeys({ keys: 1 });
   const done = run([
@@ -168,7 +168,7 @@ test("tenants have their own client names, indexes and zones, and their workload
   t.is(done.measures["late.attempts"]?.value, of(operations, "late").length);
 });
 
-test("a counter allocates the IDs 1, 2, 3 and so on, and each is used for one write", (t) => {
+test("a counter allocates the IDs 1, 2, 3 and so on, and each is used for one write [slow]", (t) => {
   for (const [about, name] of [
     [{ keys: handedOut() }, ({ item, key }: Operation) => item?.key ?? key],
     [

@@ -108,7 +108,7 @@ for (const [what, asks, capacity, index, reason] of [
     "TableWriteMaxOnDemandThroughputExceeded",
   ],
 ] as const) {
-  test(`traffic above ${what} is throttled with ${reason}`, (t) => {
+  test(`traffic above ${what} is throttled with ${reason} [slow]`, (t) => {
     t.deepEqual(reasons(asks, capacity, index), [`throttled${reason}`]);
   });
 }

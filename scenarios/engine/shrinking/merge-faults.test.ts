@@ -75,7 +75,7 @@ test("a disk fault is not extended, and a crash never starts earlier", (t) => {
   t.is(applyPass(replaceChains, faults), faults);
 });
 
-test("twelve short partitions of a stale Raft leader shrink to one", async (t) => {
+test("twelve short partitions of a stale Raft leader shrink to one [slow]", async (t) => {
   const system = await loadRaftExample(t);
   const scenario = {
     ...abd,

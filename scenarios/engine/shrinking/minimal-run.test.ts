@@ -7,7 +7,7 @@ const changes = { bug: "ack-before-quorum", heartbeat: "300ms" };
 const soon = { ...briefPartition, cases: briefPartition.cases.slice(0, 1) };
 const { result } = runScenario(soon, { seed: 3, changes, mode: "fast", record: false }).recording;
 
-test("a failure is explained by its minimal run, its conflicting operations and the closest passing run", (t) => {
+test("a failure is explained by its minimal run, its conflicting operations and the closest passing run [slow]", (t) => {
   const why = findMinimalRun(soon, result, { changes, budget: 300_000 })!;
   t.is(why.property, "linearizable", "what clients saw comes first");
   t.true(why.isLeast && why.requests.length < 4 && why.before.operations > 50);

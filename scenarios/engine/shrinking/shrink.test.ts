@@ -40,7 +40,7 @@ const breaks = (of: ShrinkTarget, script: Parameters<typeof scriptedScenario>[2]
     scriptOptions(of, false),
   ).recording.result.cases[0]!.properties.some((each) => isTargetFailure(each, of.property));
 
-test("hundreds of operations and a long partition shrink to a few operations and one fault, all necessary", (t) => {
+test("hundreds of operations and a long partition shrink to a few operations and one fault, all necessary [slow]", (t) => {
   const shrunk = shrink(target, breaksAt(), 4_000_000)!;
   const { script } = shrunk;
   t.true(shrunk.before.operations > 100);
@@ -69,7 +69,7 @@ const early: ShrinkTarget = {
   changes,
 };
 
-test("shrinking is deterministic and removes faults that do not contribute to the failure", (t) => {
+test("shrinking is deterministic and removes faults that do not contribute to the failure [slow]", (t) => {
   const [one, other] = [1, 2].map(() => shrink(early, 30_000, 1_000_000)!);
   t.deepEqual(one!.script, other!.script);
   t.deepEqual(one!.script.faults, []);
@@ -77,17 +77,17 @@ test("shrinking is deterministic and removes faults that do not contribute to th
   t.is(one!.result.fingerprint, other!.result.fingerprint);
 });
 
-test("an exhausted budget returns a scenario that still fails and is marked as possibly not minimal", (t) => {
+test("an exhausted budget returns a scenario that still fails and is marked as possibly not minimal [slow]", (t) => {
   const shrunk = shrink(target, breaksAt(), 1)!;
   t.false(shrunk.isMinimal);
   t.true(breaks(target, shrunk.script));
 });
 
-test("a passing run cannot be shrunk", (t) => {
+test("a passing run cannot be shrunk [slow]", (t) => {
   t.is(shrink({ ...early, changes: {} }, 1_000, 100_000), undefined);
 });
 
-test("interactive transactions are preserved and shrunk to the ones that conflict", (t) => {
+test("interactive transactions are preserved and shrunk to the ones that conflict [slow]", (t) => {
   const bank = {
     ...leaderCrash,
     topology: {

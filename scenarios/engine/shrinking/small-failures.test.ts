@@ -37,7 +37,7 @@ function shrinkRun(
   return shrink({ scenario, chosen: scenario.cases[0]!, property, seed, changes }, at, 1_000_000);
 }
 
-test("a missing write-back shrinks to one write, two reads and the lost messages", (t) => {
+test("a missing write-back shrinks to one write, two reads and the lost messages [slow]", (t) => {
   const { script, before, isMinimal } = shrinkRun(
     { ...abd, swarm: { intensity: 3 } },
     "linearizable",
@@ -59,7 +59,7 @@ test("a missing write-back shrinks to one write, two reads and the lost messages
   );
 });
 
-test("error.shrunk carries its draws, so it fails again, also in check mode", (t) => {
+test("error.shrunk carries its draws, so it fails again, also in check mode [slow]", (t) => {
   const { least, message } = t.throws(() => everySeedHolds(abd, { seeds: [42], weather: 3 }), {
     instanceOf: CheckFailure,
   });
@@ -67,7 +67,7 @@ test("error.shrunk carries its draws, so it fails again, also in check mode", (t
   t.is(simulate(least, { seed: 42, check: true }).verdict, "broken");
 });
 
-test("a duplicated Cassandra request among many faults shrinks to at most two faults", (t) => {
+test("a duplicated Cassandra request among many faults shrinks to at most two faults [slow]", (t) => {
   const system = cassandra({
     gossipInterval: ms(300),
     hintDeliveryInterval: seconds(1),
@@ -122,7 +122,7 @@ const farZones = (property: HistoryProperty): Scenario => ({
   cases: [{ system: dynamodb(), expect: [holds(property)] }],
 });
 
-test("a failure is never shrunk into one that also occurs without the injected bug", (t) => {
+test("a failure is never shrunk into one that also occurs without the injected bug [slow]", (t) => {
   const { script } = shrinkRun(farZones(slowWrites), "slow-writes", 1, {
     bug: "ack-before-quorum",
   })!;
@@ -138,7 +138,7 @@ test("a numeric expectation is not shrunk without a run to compare with", (t) =>
   t.is(shrinkRun(nearZones, "slow-writes", 1), undefined);
 });
 
-test("a failure to recover keeps its crash, its machines and its recovery time", (t) => {
+test("a failure to recover keeps its crash, its machines and its recovery time [slow]", (t) => {
   const correct = abd.cases[0]!.system;
   const hangAfterRestart = (role: AnyRole): AnyRole => ({
     ...role,

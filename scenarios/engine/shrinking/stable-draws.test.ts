@@ -132,7 +132,7 @@ function observe(scenario: Scenario, script?: Script): { sentAt: number; text: s
   return messages;
 }
 
-test("removing a request changes no delay, timer, choice, fault decision, retry or ID of the others", (t) => {
+test("removing a request changes no delay, timer, choice, fault decision, retry or ID of the others [slow]", (t) => {
   const pinned = pin(everyDraw, plain);
   const kinds = new Set(pinned.draws!.pinned.map(({ kind }) => kind));
   t.deepEqual([...kinds].sort(), ["choice", "disk", "fault", "message", "timer"]);
@@ -199,7 +199,7 @@ test("a client that restarts does not send its earlier requests again", (t) => {
 });
 
 for (const [name, generator] of fuzzGenerators) {
-  test(`a pinned script of ${name} repeats every message of the original run`, (t) => {
+  test(`a pinned script of ${name} repeats every message of the original run [check]`, (t) => {
     const scenario = resolveScenario(fuzzScenario(name, generator), options);
     const [original, repeated] = [observe(scenario), observe(scenario, record(scenario))];
     const first = original.findIndex(({ text }, index) => text !== repeated[index]?.text);

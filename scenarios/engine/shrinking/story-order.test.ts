@@ -102,7 +102,7 @@ function throwFailure(scenario: Scenario, check: Property, seed = 1): never {
   throw new CheckFailure(run, { chosen: scenario.cases[0]!, row });
 }
 
-test("a lost write is followed by the crash, the final read and the failure", (t) => {
+test("a lost write is followed by the crash, the final read and the failure [slow]", (t) => {
   const scenario = crashAtEnd(acknowledgedWritesSurvive);
   const { story } = readStory(t, () => everySeedHolds(scenario, { seeds: 1 }));
   t.regex(
@@ -111,7 +111,7 @@ test("a lost write is followed by the crash, the final read and the failure", (t
   );
 });
 
-test("the original size counts the requests of the whole run", (t) => {
+test("the original size counts the requests of the whole run [slow]", (t) => {
   const { error } = readStory(t, () => fuzz(createVolatileStore()));
   const [, requests] = /\(from (\d+) requests/.exec(error.message)!;
   const { writesAcknowledged } = error.result.cases[0]!.evidence!;
@@ -119,21 +119,21 @@ test("the original size counts the requests of the whole run", (t) => {
   t.true(Number(requests) >= writesAcknowledged!);
 });
 
-test("a failure to recover is dated after the last final read", (t) => {
+test("a failure to recover is dated after the last final read [slow]", (t) => {
   const system = createVolatileStore({ hangsAfterRestart: true });
   const scenario = crashAtEnd(recoversAfterHealing, system);
   const { story } = readStory(t, () => everySeedHolds(scenario, { seeds: 1 }));
   t.regex(story, /node down.*\n.*\(final read\).*timed out.*\n.*\(final read\).*\n.*check fails/);
 });
 
-test("a check that reports too early a time is not dated before a necessary fault", (t) => {
+test("a check that reports too early a time is not dated before a necessary fault [slow]", (t) => {
   // Nothing then shows that the check uses the final reads.
   const { needsAudit: _, ...backdated } = acknowledgedWritesSurvive;
   const { story } = readStory(t, () => everySeedHolds(crashAtEnd(backdated), { seeds: 1 }));
   t.regex(story, /\(necessary\): node down.*the check fails at the end of the run$/s);
 });
 
-test("the failover that loses a write is listed before the final read", (t) => {
+test("the failover that loses a write is listed before the final read [slow]", (t) => {
   const bug = mongodbBugs.find(({ name }) => name === "majority-counts-one-short")!;
   const scenario: Scenario = {
     ...buildReproduction({ ...bug, caughtBy: acknowledgedWritesSurvive }, true),
@@ -157,7 +157,7 @@ for (const [bugs, name, ending, seed] of [
   [mongodbBugs, "documents-survive-rollback", /rolling back.*fails on the nodes' final state$/s],
   [relationalBugs, "forgets-who-read-what", /transaction .* ok at (\S+) s\n +\1 s {2}the check/],
 ] as const) {
-  test(`the story of ${name} ends with its failure`, (t) => {
+  test(`the story of ${name} ends with its failure [slow]`, (t) => {
     const bug = bugs.find((each) => each.name === name)!;
     const { story } = readStory(t, () =>
       throwFailure(buildReproduction(bug, true), bug.caughtBy, seed),
@@ -173,7 +173,7 @@ test("the story of an invariant ends with the step that violates it", (t) => {
 });
 
 for (const bug of ["vote-not-persisted", "local-reads", "vote-by-log-length"]) {
-  test(`Raft's ${bug} shrinks to an ordered story with at most six faults`, async (t) => {
+  test(`Raft's ${bug} shrinks to an ordered story with at most six faults [slow]`, async (t) => {
     const raft = await loadRaftExample(t);
     const unchecked = underTest(raft, { ...raft.checks, invariants: [] });
     const options = { bug, seeds: 600, shrinkBudget: 1_500_000 };

@@ -55,14 +55,14 @@ const systems: Readonly<Record<string, readonly [System, ConformanceOptions?]>> 
 };
 
 for (const [name, [system, options]] of Object.entries(systems)) {
-  test(`${name} conforms`, (t) => {
+  test(`${name} conforms [slow]`, (t) => {
     for (const { name: asked, verdict, reason } of checkConformance(system, options)) {
       t.is(verdict, "holds", `${asked}: ${reason}`);
     }
   });
 }
 
-test("an isolation level that is weaker than declared does not conform", (t) => {
+test("an isolation level that is weaker than declared does not conform [slow]", (t) => {
   const store = lockingStore();
   const isolation = { "read-uncommitted": "linearizable" } as const;
   const boasting = underTest(store, store.checks, { ...getSystemDriver(store), isolation });
@@ -72,7 +72,7 @@ test("an isolation level that is weaker than declared does not conform", (t) => 
   t.regex(reason, /^(lost-update|duplicate-writes)/);
 });
 
-test("a store that acknowledges a write before flushing it does not conform", (t) => {
+test("a store that acknowledges a write before flushing it does not conform [slow]", (t) => {
   const early = protocol({
     name: "early",
     deploy: ({ zones }) => ({

@@ -36,7 +36,7 @@ test("a topology has at least one client and respects the per-zone maximum", (t)
   }
 });
 
-test("random faults target the scenario's machines and spare the last replica unless told otherwise", (t) => {
+test("random faults target the scenario's machines and spare the last replica unless told otherwise [slow]", (t) => {
   const schedules = fc.sample(randomFaults(minorityCut, { intensity: 5 }), {
     numRuns: 40,
     seed: 1,

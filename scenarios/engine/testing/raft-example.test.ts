@@ -143,7 +143,7 @@ const schedules: Readonly<Record<string, readonly [(cluster: Cluster) => void, .
 };
 
 for (const [bug, [runSchedule, ...broken]] of Object.entries(schedules)) {
-  test(`${bug} breaks ${broken.join(" and ")}`, async (t) => {
+  test(`${bug} breaks ${broken.join(" and ")} [check]`, async (t) => {
     const raft = await loadRaftExample(t);
     const [correct, buggy] = [createCluster(raft), createCluster(raft.with({ bug }))];
     runSchedule(correct);
@@ -167,7 +167,7 @@ test("local-reads lets a deposed leader miss an acknowledged write", async (t) =
   t.deepEqual(listValues(raft.with({ bug: "local-reads" })), [1, undefined]);
 });
 
-test("the example Raft conforms", async (t) => {
+test("the example Raft conforms [slow]", async (t) => {
   const results = checkConformance(await loadRaftExample(t));
   t.deepEqual(
     results.filter(({ verdict }) => verdict !== "holds"),
@@ -176,7 +176,7 @@ test("the example Raft conforms", async (t) => {
   t.is(results.length, 4);
 });
 
-test("the example Raft passes 300 fuzz runs, with the default checks and the log invariants", async (t) => {
+test("the example Raft passes 300 fuzz runs, with the default checks and the log invariants [slow]", async (t) => {
   const { checks } = fuzz(await loadRaftExample(t), { seeds: 300 });
   const frequent = checks.filter(({ runs }) => runs >= 100).map(({ name }) => name);
   for (const name of [

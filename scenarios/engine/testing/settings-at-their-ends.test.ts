@@ -58,7 +58,7 @@ for (const world of worlds) {
     { name: "client.attempts", unit: "count" },
   ].flatMap(({ name, unit }) => (ends[unit] ?? []).map((value) => ({ name, value })));
 
-  test(`${system.name} (${world.name}) terminates with extreme settings`, (t) => {
+  test(`${system.name} (${world.name}) terminates with extreme settings [check]`, (t) => {
     t.true(tried.length > 10);
     fc.assert(
       fc.property(fc.constantFrom(...tried), ({ name, value }) => {
@@ -84,7 +84,7 @@ for (const world of worlds) {
   });
 }
 
-test("the wait for Regions without a stable leader does not postpone its own deadline", (t) => {
+test("the wait for Regions without a stable leader does not postpone its own deadline [slow]", (t) => {
   const { duration: _, ...first } = globalTable.cases[0]!;
   const short = { ...globalTable, duration: seconds(0.2), cases: [first] };
   const [result] = simulate(short, {

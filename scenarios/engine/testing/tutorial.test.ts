@@ -9,7 +9,7 @@ import { readDoc } from "./protocol-guide.test-helper.ts";
 const page = ["property-testing.md", "library.md", "fuzzing.md"].map(readDoc).join("");
 const blocks = [...page.matchAll(/^```js\n([\s\S]*?)^```$/gm)].map(([, code = ""]) => code);
 
-test("every code block of the tutorial is a passing test", (t) => {
+test("every code block of the tutorial is a passing test [slow]", (t) => {
   t.is(blocks.length, 8);
   const examples = new URL("../../../docs/example/library.js", import.meta.url);
   const files = [...blocks, readFileSync(examples, "utf8")];

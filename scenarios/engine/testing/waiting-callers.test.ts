@@ -59,7 +59,7 @@ test("the latency of throttled requests includes their retries, and rejections a
   t.regex(sentence, /^\d+ of \d+ requests served, \d+ throttled \(TableWriteProvisionedThroughput/);
 });
 
-test("retries continue after the workload ends, so the Java SDK 2.57 completes requests that the JavaScript SDK abandons", (t) => {
+test("retries continue after the workload ends, so the Java SDK 2.57 completes requests that the JavaScript SDK abandons [slow]", (t) => {
   const [java, javascript] = [overload("java-2.57"), overload("javascript")].map(
     ({ measures }) => measures.requestsServed!.value,
   );

@@ -159,7 +159,7 @@ test("an empty log has no entries, and characters added by editors are ignored",
   t.deepEqual([log.times.length, log.rejectedCount], [2, 0]);
 });
 
-test("all valid lines are kept from 100,000 lines of which 1% are malformed", (t) => {
+test("all valid lines are kept from 100,000 lines of which 1% are malformed [slow]", (t) => {
   const random = createStreams(1)("recorded-log.test");
   function* lines(): Generator<string> {
     for (let line = 0; line < 100_000; line += 1) {

@@ -38,7 +38,7 @@ test("every key of an inline table reaches the deployment", async (t) => {
 });
 
 for (const start of ["new", "in-service"]) {
-  test(`a GSI added to a table that is ${start} has no burst capacity from before it existed`, async (t) => {
+  test(`a GSI added to a table that is ${start} has no burst capacity from before it existed [slow]`, async (t) => {
     const file = await parse(`table: {partitionKey: id, wcu: 20, rcu: 20, start: ${start}}
 workload: {rate: 2/s, keys: 500, itemBytes: 900B}
 faults: [{at: 20s, add-index: {name: by-day, partitionKey: day, wcu: 50}}]

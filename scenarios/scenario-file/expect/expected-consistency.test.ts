@@ -27,7 +27,7 @@ for (const [name, keys] of Object.entries({
   "GSI queries": `systems: dynamodb, duration: 1s, table: { indexes: [{ name: by-state, partitionKey: state }] }, workload: { rate: 50/s, requests: "put,get,query", index: by-state, attributes: { state: 2 }, keys: 20, items: 0 }`,
   "read transactions": `systems: "mongodb:w:1+local", faults: [{ at: 1s, isolate: a }], duration: 16s, workload: { rate: 10/s, keys: 3, requests: "add-one,transact-get", transactions: { writes: add-one } }`,
 })) {
-  test(`stale ${name} fail no-stale-reads, but no guarantee`, async (t) => {
+  test(`stale ${name} fail no-stale-reads, but no guarantee [check]`, async (t) => {
     const { verdict, reason, facts } = await check("no-stale-reads", keys);
     t.is(verdict, "broken", reason);
     t.is(Number.parseInt(reason, 10), facts!.queries![0]!.stale);

@@ -59,7 +59,7 @@ test("every check has a run in which it fails", async (t) => {
 });
 
 for (const [check, name] of Object.entries(bugsByCheck)) {
-  test(`${check} can fail`, async (t) => {
+  test(`${check} can fail [check]`, async (t) => {
     const bug = (await loadBugs(check.split("-")[0]!)).find((each) => each.name === name)!;
     const scenario = buildReproduction(bug, true);
     const property = listChecks(scenario.cases[0]!.system).get(check)!;
@@ -98,7 +98,7 @@ for (const key of Object.keys(expectSchema.properties)) {
   });
 }
 
-test("expect.survives can fail, and a single run does not pass it", async (t) => {
+test("expect.survives can fail, and a single run does not pass it [slow]", async (t) => {
   const scenario = build(
     "systems: cassandra:ALL, workload: { rate: 1/s }, expect: { survives: crash }",
   );
@@ -126,7 +126,7 @@ test("the maximum of every event can fail", (t) => {
   }
 });
 
-test("the min, max and ratio of every metric can fail", (t) => {
+test("the min, max and ratio of every metric can fail [slow]", (t) => {
   for (const [name, { unit, isPerRegion, sources = [] }] of Object.entries(boundedMetrics)) {
     const key = isPerRegion ? `us.${name}` : name;
     const [suffix, scale, measured] =

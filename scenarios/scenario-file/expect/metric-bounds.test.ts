@@ -18,7 +18,7 @@ async function check(setup: string, metrics: string) {
   return { result, verdicts, reasons: bounds.map(({ reason }) => reason) };
 }
 
-test("a bound is in the metric's own unit", async (t) => {
+test("a bound is in the metric's own unit [slow]", async (t) => {
   const { verdicts } = await check(
     `${gsiTable}\nworkload: {rate: 40/s}`,
     `indexLagMax: {min: 1ms, max: 5s}, indexLagP50: {max: 100us}, longestOutageStart: {max: 2s}, splitBrainDuration: {max: 0s},
@@ -107,7 +107,7 @@ const boundUnits: Readonly<Record<string, string>> = {
   µ$: "dollars",
 };
 
-test("every metric of a run can be bounded, in its unit and for its system", async (t) => {
+test("every metric of a run can be bounded, in its unit and for its system [slow]", async (t) => {
   const faults = "faults: [{at: 1s, isolate: c, for: 2s}, {at: 4s, crash: leader}]\nduration: 12s";
   const files = [
     `systems: [dynamodb, dynamo, cassandra, mongodb, postgres, mysql]\n${faults}`,

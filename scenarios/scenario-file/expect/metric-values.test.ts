@@ -28,7 +28,7 @@ test("an outage is compared with seconds() in the same unit", (t) => {
   t.is(metrics.longestOutge, undefined);
 });
 
-test("every metric is converted from each unit of its kind", (t) => {
+test("every metric is converted from each unit of its kind [slow]", (t) => {
   const sizes = {
     time: { µs: 1, ms: ms(1), s: seconds(1), min: seconds(60) },
     share: { share: 1, "share of writes": 1, "%": 0.01 },
@@ -75,7 +75,7 @@ test("the type of latency names matches their records", (t) => {
   t.deepEqual<string[], string[]>(names.toSorted(), Object.keys(latencies).sort());
 });
 
-test("the metrics of real runs are in base units, and the measures keep theirs", (t) => {
+test("the metrics of real runs are in base units, and the measures keep theirs [slow]", (t) => {
   const faults = [
     { at: "1s", isolate: "c", for: "2s" },
     { at: "4s", crash: "leader" },
@@ -109,7 +109,7 @@ test("the metrics of real runs are in base units, and the measures keep theirs",
   for (const unit of ["µs", "ms", "s", "share", "$", "µ$"]) t.true(seen.has(unit), unit);
 });
 
-test("a count is 0 only if the system has it", (t) => {
+test("a count is 0 only if the system has it [slow]", (t) => {
   const list = (description: Partial<ScenarioDescription>) => {
     const { requestsThrottled, throttledByGsi, streamRecordsDiscarded, expiredItems } =
       measure(description);
@@ -143,7 +143,7 @@ test("a run that stopped early has no metrics, and no result stores them", (t) =
   t.false("metrics" in JSON.parse(JSON.stringify(result)).cases[0]);
 });
 
-test("the WCU per second of a hot key are metrics", (t) => {
+test("the WCU per second of a hot key are metrics [slow]", (t) => {
   const metrics = measure({
     table: { wcu: 10_000 },
     workload: { rate: "100/s", writes: 1, itemBytes: "50KB", keys: 1 },

@@ -107,7 +107,7 @@ function* mutate(data: unknown): Generator<unknown> {
   }
 }
 
-test("a changed file is valid for the schema if the reader accepts it, and no error lacks a position", async (t) => {
+test("a changed file is valid for the schema if the reader accepts it, and no error lacks a position [slow]", async (t) => {
   const { faults, ...rest } = parse(everyFault);
   const files = [
     ...mutate(parse(everyKey)),

@@ -60,7 +60,7 @@ duration: 5s`,
   t.deepEqual([verdict, metric("staleReads")], ["holds", 0]);
 });
 
-test("GSI queries that miss a new item are counted", async (t) => {
+test("GSI queries that miss a new item are counted [slow]", async (t) => {
   const { verdict, metric, outcome } = await run(
     "dynamodb",
     `${fixedTopology}
@@ -92,7 +92,7 @@ test("a write that changes no projected attribute makes no entry stale", async (
   t.is(outcome.tone, "good");
 });
 
-test("an index on a lagging standby misses items, and one on the primary does not", async (t) => {
+test("an index on a lagging standby misses items, and one on the primary does not [slow]", async (t) => {
   for (const standbyReads of ["on", "off"]) {
     const { metric } = await run(
       "postgres",
@@ -110,7 +110,7 @@ test("a filter on a GSI returns the matching items", async (t) => {
   t.is(metric("indexQueriesMissingItems"), 0);
 });
 
-test("strong LSI reads are never stale, with deletes, moves, filters and limits", async (t) => {
+test("strong LSI reads are never stale, with deletes, moves, filters and limits [slow]", async (t) => {
   for (const option of ["filter: n", "limit: 2"]) {
     const { verdict, metric } = await run(
       "dynamodb",
@@ -123,7 +123,7 @@ workload: { rate: 100/s, reads: strong, keys: 2, sortKeys: 4, sets: [n], attribu
   }
 });
 
-test("queries, scans and read transactions can be stale across Regions", async (t) => {
+test("queries, scans and read transactions can be stale across Regions [slow]", async (t) => {
   const { facts, outcome } = await run(
     "dynamodb",
     `${twoRegions}

@@ -38,7 +38,7 @@ test("a workload without reads or without writes is unknown only if it expects c
     }
 });
 
-test("overlapping quorums are fresh although writes overlap", async (t) => {
+test("overlapping quorums are fresh although writes overlap [slow]", async (t) => {
   for (const file of [
     "systems: dynamo:R3W3\nworkload: { rate: 30/s, keys: 2 }",
     `systems: dynamo:R5W5
@@ -51,7 +51,7 @@ workload: { rate: 100/s, keys: 3 }`,
     );
 });
 
-test("a run waits for a throttled GSI that is catching up, and reports a lag", async (t) => {
+test("a run waits for a throttled GSI that is catching up, and reports a lag [slow]", async (t) => {
   const { verdict, findCheck, facts } = await run(`systems: [dynamodb]
 table: { wcu: 100, indexes: [{ name: by-state, partitionKey: state, wcu: 1 }] }
 workload: { rate: 20/s, writes: 100%, itemBytes: 20KB, keys: 100, attributes: { state: 3 } }
@@ -75,7 +75,7 @@ expect: { holds: acknowledged-writes-survive }`)
   t.is(await check(`{ at: 1s, partition: [east, west], for: 4s }, ${outage}`), "unknown");
 });
 
-test("a quiet router keeps serving while its admission server is down", async (t) => {
+test("a quiet router keeps serving while its admission server is down [slow]", async (t) => {
   const file = `systems: [ dynamodb ]
 table: { partitionKey: id, regions: [ us-east-1, eu-west-1 ], wcu: 100, rcu: 100 }
 topology: { placement: fixed }

@@ -26,7 +26,7 @@ faults:
   - { at: ${time}, clock-jump: storage-c, by: 1s }
 duration: 8s`;
 
-test("a clock jump excuses only the stale reads that follow it", async (t) => {
+test("a clock jump excuses only the stale reads that follow it [slow]", async (t) => {
   const late = await run(clockJumpAt("7500ms"), "read-without-lease");
   t.is(late.verdict, "broken");
   t.like(findCheck(late, "linearizable"), { verdict: "broken", notGuaranteed: undefined });
@@ -37,7 +37,7 @@ test("a clock jump excuses only the stale reads that follow it", async (t) => {
 });
 
 for (const check of ["linearizable", "no-stale-reads"]) {
-  test(`an expected ${check} was guaranteed if it failed before the fault`, async (t) => {
+  test(`an expected ${check} was guaranteed if it failed before the fault [slow]`, async (t) => {
     const findStanding = async (time: string) => {
       const file = `${clockJumpAt(time)}\nexpect: { holds: [${check}] }`;
       const result = findCheck(await run(file, "read-without-lease"), check)!;
@@ -69,7 +69,7 @@ test("a check that fails before its exemption runs once", async (t) => {
   t.is(calls, 1);
 });
 
-test("a lying disk that loses nothing does not excuse a wrong GSI", async (t) => {
+test("a lying disk that loses nothing does not excuse a wrong GSI [slow]", async (t) => {
   const file = `systems: [dynamodb]
 table: { indexes: [{ name: by-state, partitionKey: state }], partitions: 1 }
 workload: { rate: 30/s, writes: 100%, keys: 10, attributes: { state: { values: 5 } } }
@@ -116,7 +116,7 @@ duration: 2s`);
   t.truthy(findSkipped(await runWith("crash: leader"), "acknowledged-writes-survive"));
 });
 
-test("only a very slow clock lets an isolated MongoDB primary stay", async (t) => {
+test("only a very slow clock lets an isolated MongoDB primary stay [slow]", async (t) => {
   const findStepDown = async (partsPerMillion: number) => {
     const result = await run(`systems: [mongodb]
 settings: { firstLeader: a, electionTimeout: 2s }
@@ -133,7 +133,7 @@ duration: 10s`);
     t.like(await findStepDown(drift), { verdict: "holds", notGuaranteed: undefined });
 });
 
-test("a lying disk had an effect if a crash after the fault lost its writes", async (t) => {
+test("a lying disk had an effect if a crash after the fault lost its writes [slow]", async (t) => {
   const { verdict, cases } = await run(`systems: [postgres]
 workload: { rate: 10/s, writes: 100%, keys: 300 }
 faults:

@@ -1,7 +1,7 @@
 import test from "ava";
 import { runEachSystem } from "../run-file.test-helper.ts";
 
-test("GSI back pressure also holds back the writes of other Regions", async (t) => {
+test("GSI back pressure also holds back the writes of other Regions [slow]", async (t) => {
   const [run] = await runEachSystem(`
 systems: [dynamodb]
 table: { regions: [us-east-1, eu-west-1], wcu: 200, indexes: [{ partitionKey: state, wcu: 5 }] }

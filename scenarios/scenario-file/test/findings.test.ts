@@ -30,7 +30,7 @@ const runGsi = (settings: string, ...more: readonly string[]) =>
     ...more,
   );
 
-test("a GSI lag that only repeats the settings is called assumed", async (t) => {
+test("a GSI lag that only repeats the settings is called assumed [slow]", async (t) => {
   const { headline, rows } = await runGsi("", "duration: 2s");
   t.regex(headline, /^Available, assumed index lag up to /);
   t.regex(rows, /^GSI lag: .*; assumed \(settings lagProfile, gsiDelay, /m);
@@ -41,7 +41,7 @@ test("a GSI lag that only repeats the settings is called assumed", async (t) => 
     t.notRegex(other.headline + other.rows, /assumed/);
 });
 
-test("GSI lag follows the profile, or the user's own percentiles", async (t) => {
+test("GSI lag follows the profile, or the user's own percentiles [slow]", async (t) => {
   for (const [settings, p50, p99] of [
     ["lagProfile: measured", 0.3, 3.3],
     ["lagProfile: measured, gsiDelay: 50ms, gsiDelayP99: 200ms", 50, 200],
@@ -79,7 +79,7 @@ duration: 3s`);
   );
 });
 
-test("a hot key is named with its demand and the partition's limit", async (t) => {
+test("a hot key is named with its demand and the partition's limit [slow]", async (t) => {
   const { rows, headline, facts } = await run(
     dynamodb,
     "workload: {rate: 30/s, writes: 1, itemBytes: 100KB, keys: 1}",
@@ -97,7 +97,7 @@ test("a hot key is named with its demand and the partition's limit", async (t) =
   t.true(Math.abs(facts.throttling![0]!.hotKey!.demand! - 3_000) < 300);
 });
 
-test("each limit of a table is named with its value", async (t) => {
+test("each limit of a table is named with its value [slow]", async (t) => {
   const workload = "workload: {rate: 20/s, writes: 1, itemBytes: 20KB}\nduration: 5s";
   for (const [setup, limit] of [
     ["table: {wcu: 50, rcu: 5}", "the table's provisioned capacity of 50 WCU"],
@@ -115,7 +115,7 @@ test("each limit of a table is named with its value", async (t) => {
   }
 });
 
-test("an on-demand table's previous peak is not mistaken for a partition's limit", async (t) => {
+test("an on-demand table's previous peak is not mistaken for a partition's limit [slow]", async (t) => {
   const { rows } = await run(
     dynamodb,
     "table: {partitions: 40}",
@@ -128,7 +128,7 @@ test("an on-demand table's previous peak is not mistaken for a partition's limit
   );
 });
 
-test("throttling that stops has an end", async (t) => {
+test("throttling that stops has an end [slow]", async (t) => {
   const { facts } = await run(
     dynamodb,
     "table: {maxWcu: 100}",
@@ -144,7 +144,7 @@ const busyPartition = [
   "workload: {rate: 60/s, writes: 1, itemBytes: 20KB, keys: 1000}",
 ];
 
-test("a split is reported with its effect, and a missing one with its reason", async (t) => {
+test("a split is reported with its effect, and a missing one with its reason [slow]", async (t) => {
   const settings =
     "consumptionWindow: 2, splitTriggerDelay: 2s, splitCheckInterval: 1s, minSplitDuration: 1s, maxSplitDuration: 2s";
   const split = await run(...busyPartition, `settings: {${settings}}`, "duration: 12s");
@@ -163,7 +163,7 @@ test("a split is reported with its effect, and a missing one with its reason", a
   t.regex(off.rows, /^split: none: splitting is turned off$/m);
 });
 
-test("the lag of a GSI whose leader is isolated leads the outcome", async (t) => {
+test("the lag of a GSI whose leader is isolated leads the outcome [slow]", async (t) => {
   const { rows, headline, facts, measures } = await run(
     dynamodb,
     `table: {indexes: [{${byState}, partitions: 1}]}`,
@@ -182,7 +182,7 @@ test("the lag of a GSI whose leader is isolated leads the outcome", async (t) =>
 
 const shortQueue = "settings: {gsiMinQueueSize: 10, gsiQueueDuration: 1ms}";
 
-test("GSI back pressure is named, and each GSI has its own lag", async (t) => {
+test("GSI back pressure is named, and each GSI has its own lag [slow]", async (t) => {
   const { rows, headline, facts } = await run(
     dynamodb,
     `table: {wcu: 900, rcu: 5, indexes: [{${byState}, wcu: 10}, {name: by-day, partitionKey: day, wcu: 900}]}`,
@@ -196,7 +196,7 @@ test("GSI back pressure is named, and each GSI has its own lag", async (t) => {
   t.true(byDay!.max < 1e6 && slow!.max > 5e6);
 });
 
-test("a hot key of a GSI is named", async (t) => {
+test("a hot key of a GSI is named [slow]", async (t) => {
   const { rows } = await run(
     dynamodb,
     `table: {indexes: [{${byState}}]}`,
@@ -210,7 +210,7 @@ test("a hot key of a GSI is named", async (t) => {
   t.regex(rows, /^hot key: state-key-0 in GSI by-state$/m);
 });
 
-test("back pressure from an unreachable GSI is not blamed on its capacity", async (t) => {
+test("back pressure from an unreachable GSI is not blamed on its capacity [slow]", async (t) => {
   const { rows } = await run(
     dynamodb,
     `table: {wcu: 900, rcu: 5, indexes: [{${byState}, wcu: 900}]}`,
@@ -238,7 +238,7 @@ test("a GSI that is added to a table with items shows its backfill", async (t) =
   t.true(measures.indexBackfillTime!.value > 0);
 });
 
-test("a stream's lag covers the time in which its servers were down", async (t) => {
+test("a stream's lag covers the time in which its servers were down [slow]", async (t) => {
   const { rows, measures } = await run(
     dynamodb,
     "table: {stream: new-and-old-images}",
@@ -252,7 +252,7 @@ test("a stream's lag covers the time in which its servers were down", async (t) 
 
 const globalTable = [dynamodb, "topology: {regions: [us-east-1, eu-west-1]}", "duration: 8s"];
 
-test("an isolated Region stays writable, lags and has conflicts", async (t) => {
+test("an isolated Region stays writable, lags and has conflicts [slow]", async (t) => {
   const { rows, headline, facts, measures } = await run(
     ...globalTable,
     "workload: {rate: 20/s, keys: 3}",
@@ -273,7 +273,7 @@ test("an isolated Region stays writable, lags and has conflicts", async (t) => {
   t.true(measures.replicationLagMax!.value > 3_500);
 });
 
-test("writes that a Region had received before it replaced them are no conflicts", async (t) => {
+test("writes that a Region had received before it replaced them are no conflicts [slow]", async (t) => {
   const { measures } = await run(...globalTable, "workload: {rate: 20/s, writes: 1, keys: 1e9}");
   t.is(measures.writeConflicts!.value, 0);
   const calm = await run(
@@ -337,7 +337,7 @@ for (const [name, table, workload, expected] of [
     40 * 5,
   ],
 ] as const) {
-  test(`the demand on a table includes ${name}`, async (t) => {
+  test(`the demand on a table includes ${name} [check]`, async (t) => {
     const { facts } = await run(
       dynamodb,
       `table: {${table}}`,

@@ -14,7 +14,7 @@ ${more}`);
 
 for (const kind of ["crash", "pause", "isolate"]) {
   for (const machine of ["balancer-a", "router-a"]) {
-    test(`clients recover within seconds from ${kind}: ${machine}`, async (t) => {
+    test(`clients recover within seconds from ${kind}: ${machine} [check]`, async (t) => {
       const { times, failures, metric } = await listFailureTimes(`${kind}: ${machine}`);
       t.deepEqual(failures, []);
       t.true(times.length > 0 && times.at(-1)! < 7, String(times.at(-1)));
@@ -23,7 +23,7 @@ for (const kind of ["crash", "pause", "isolate"]) {
   }
 }
 
-test("clients leave a load balancer that refuses them or reaches no router", async (t) => {
+test("clients leave a load balancer that refuses them or reaches no router [slow]", async (t) => {
   for (const fault of ["kill: balancer-a", "partition: [balancer-a, routers]"]) {
     const { times } = await listFailureTimes(fault, "", ", batch: 2");
     t.true(times.length > 0 && times.at(-1)! < 12, `${fault}: ${times.at(-1)}`);
@@ -44,14 +44,14 @@ const layouts = {
 
 for (const [name, layout] of Object.entries(layouts)) {
   for (const group of ["load-balancers", "routers"]) {
-    test(`a crash of a Region's ${group} stops the clients of ${name}`, async (t) => {
+    test(`a crash of a Region's ${group} stops the clients of ${name} [check]`, async (t) => {
       const { metric } = await listFailureTimes(`crash: ${group}:east`, layout);
       t.true(metric("longestOutage") > 19_000);
     });
   }
 }
 
-test("a site without nodes does not depend on another Region's load balancers", async (t) => {
+test("a site without nodes does not depend on another Region's load balancers [slow]", async (t) => {
   const layout = layouts["a site without nodes"];
   t.deepEqual((await listFailureTimes("crash: load-balancers:west", layout)).times, []);
 });

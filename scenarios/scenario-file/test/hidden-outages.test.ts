@@ -41,7 +41,7 @@ test("an outage of the clients in a Region names the Region", async (t) => {
   t.regex(text, /^writes from west unavailable for [56]/);
 });
 
-test("rare writes give wide bounds, without phases", async (t) => {
+test("rare writes give wide bounds, without phases [slow]", async (t) => {
   const pause = (workload: string) =>
     run(
       "systems: mongodb:majority+linearizable",
@@ -59,7 +59,7 @@ test("rare writes give wide bounds, without phases", async (t) => {
   t.truthy(outage!.phases);
 });
 
-test("a side's row accounts for requests that waited or were throttled", async (t) => {
+test("a side's row accounts for requests that waited or were throttled [slow]", async (t) => {
   const isolate = async (length: string, ...lines: readonly string[]) =>
     (await run(...lines, `faults: [{at: 2s, isolate: c, for: ${length}}]`, "duration: 5s")).sides;
   const mongodb = ["systems: mongodb", "workload: {rate: 200/s}"];
@@ -72,7 +72,7 @@ test("a side's row accounts for requests that waited or were throttled", async (
   );
 });
 
-test("repeated outages have a count and a total", async (t) => {
+test("repeated outages have a count and a total [slow]", async (t) => {
   const repeat = (fault: string, length = "3s") =>
     run(
       "systems: dynamodb",
@@ -86,7 +86,7 @@ test("repeated outages have a count and a total", async (t) => {
   t.regex((await repeat("isolate: c")).text, /minority side only \(longest of 2 outages\)$/);
 });
 
-test("an outage among throttled writes has wide bounds", async (t) => {
+test("an outage among throttled writes has wide bounds [slow]", async (t) => {
   const { text } = await run(
     "systems: dynamodb",
     "table: {wcu: 1}",

@@ -21,7 +21,7 @@ const isolatedRegion = [
   "duration: 7s",
 ];
 
-test("overwritten updates are identified, and not all blamed on the fault", async (t) => {
+test("overwritten updates are identified, and not all blamed on the fault [slow]", async (t) => {
   const { incident, operations, list, find, replacedBy } = await run(
     ...isolatedRegion,
     "workload: { rate: 20/s, requests: add-one, keys: 1 }",
@@ -46,7 +46,7 @@ test("overwritten updates are identified, and not all blamed on the fault", asyn
   t.true(count < lost.length);
 });
 
-test("each stale read names an acknowledged write that it missed", async (t) => {
+test("each stale read names an acknowledged write that it missed [slow]", async (t) => {
   const { list, find, missed } = await run(...isolatedRegion, "workload: { rate: 20/s, keys: 2 }");
   for (const read of list("stale-reads")) {
     const write = find(missed[read.request]);
@@ -55,7 +55,7 @@ test("each stale read names an acknowledged write that it missed", async (t) => 
   }
 });
 
-test("writes that are acknowledged in bursts after one crash are one outage", async (t) => {
+test("writes that are acknowledged in bursts after one crash are one outage [slow]", async (t) => {
   const { facts, incident } = await run(
     "systems: [mongodb]",
     "workload: { rate: 20/s }",
@@ -78,7 +78,7 @@ duration: 9s`;
   t.is(findHeadlineIncident(result)!.caseIndex, 1);
 });
 
-test("an outage names both faults that cost the majority", async (t) => {
+test("an outage names both faults that cost the majority [slow]", async (t) => {
   const { incident } = await run(
     "systems: [dynamodb-partition]",
     "workload: { rate: 20/s }",
@@ -126,7 +126,7 @@ for (const [name, faults, expected] of [
     ["c 1"],
   ],
 ] as const)
-  test(`${name} are listed separately`, async (t) => {
+  test(`${name} are listed separately [slow]`, async (t) => {
     const { facts, find } = await run(
       "systems: dynamodb-partition:strong",
       "workload: {rate: 30/s, writes: 100%, length: 15s}",

@@ -27,7 +27,7 @@ for (const [situation, systems, rest] of [
     "settings: { joining: 1 }\ntopology: { zones: { a: 2, b: 2, c: 2 } }",
   ],
 ] as const) {
-  test(`reads find the initial items ${situation}`, async (t) => {
+  test(`reads find the initial items ${situation} [check]`, async (t) => {
     const file = createFile(systems, "items: 40, requests: get", rest);
     for (const { name, failures, attempts } of await runEachSystem(file)) {
       t.deepEqual(failures, [], name);
@@ -71,7 +71,7 @@ for (const [systems, requests, check] of [
   });
 }
 
-test("as many increments are lost from an initial counter as from a new one", async (t) => {
+test("as many increments are lost from an initial counter as from a new one [slow]", async (t) => {
   const countLost = async (items: number) => {
     const [run] = await runEachSystem(`systems: postgres:local
 workload: { rate: 5/s, keys: 1, items: ${items}, requests: add-one }

@@ -86,7 +86,7 @@ const choices = fc.record({
   client: fc.constantFrom(undefined, { timeout: "500ms" }, { timeout: "5s" }, { attempts: 1 }),
 });
 
-test("limits on 200 known outages rarely pass T/2, fail 2T or are unknown", async (t) => {
+test("limits on 200 known outages rarely pass T/2, fail 2T or are unknown [slow]", async (t) => {
   const draws = fc.sample(choices, { seed: 69, numRuns: 200, unbiased: true });
   const runs: { text: string; isUnfinished: boolean; verdicts: string[] }[] = [];
   for (const [seed, { at, length, rate, writes, client }] of draws.entries()) {

@@ -41,7 +41,7 @@ const bug = "old-entry-stays";
 const findCheck = ({ cases }: RunResult, check: string) =>
   cases[0]!.properties.find(({ name }) => getCheckName(name) === check)!;
 
-test("a clock step does not hide a corrupt GSI", async (t) => {
+test("a clock step does not hide a corrupt GSI [slow]", async (t) => {
   const scenario = await parseScenario(indexedTable("-20s"));
   t.is(simulate(scenario).verdict, "holds");
   const result = simulate(scenario, { bug });
@@ -49,13 +49,13 @@ test("a clock step does not hide a corrupt GSI", async (t) => {
   t.regex(findCheck(result, "indexes-converge").reason, /still failed .* after it was due$/);
 });
 
-test("a failure is unknown if a clock step outlasts any wait", async (t) => {
+test("a failure is unknown if a clock step outlasts any wait [slow]", async (t) => {
   const scenario = await parseScenario(indexedTable("-6000min"));
   t.is(simulate(scenario).verdict, "holds");
   t.is(simulate(scenario, { bug }).verdict, "unknown");
 });
 
-test("a node recovers late when its stalled connection resumes", async (t) => {
+test("a node recovers late when its stalled connection resumes [slow]", async (t) => {
   const result = simulate(await parseScenario(stalledConnection));
   t.is(result.verdict, "holds");
   const { lateBy, reason } = findCheck(result, "dynamo-machines-recover");
@@ -64,7 +64,7 @@ test("a node recovers late when its stalled connection resumes", async (t) => {
 });
 
 for (const step of [60, 600])
-  test(`the final reads are repeated until an election that is ${step} s late`, async (t) => {
+  test(`the final reads are repeated until an election that is ${step} s late [slow]`, async (t) => {
     const result = simulate(await parseScenario(lateElection(`-${step}s`)));
     t.is(result.verdict, "holds");
     const { lateBy, checked } = findCheck(result, "recovers-after-healing");
@@ -92,7 +92,7 @@ test("a rerun repeats the final reads at the same times", async (t) => {
   t.is(repeated.join(), original.join());
 });
 
-test("an event limit or budget that ends the wait leaves the guarantee broken", async (t) => {
+test("an event limit or budget that ends the wait leaves the guarantee broken [slow]", async (t) => {
   for (const [text, options, check] of [
     [indexedTable("-20s"), { bug }, "indexes-converge"],
     [lateElection("-600s"), {}, "recovers-after-healing"],
@@ -108,7 +108,7 @@ test("an event limit or budget that ends the wait leaves the guarantee broken", 
   }
 });
 
-test("a user's limit fails although the system recovers later", async (t) => {
+test("a user's limit fails although the system recovers later [slow]", async (t) => {
   const result = simulate(
     await parseScenario(`${lateElection("-60s")}\nexpect: { maxOutage: 5s }`),
   );
@@ -116,7 +116,7 @@ test("a user's limit fails although the system recovers later", async (t) => {
   t.is(findCheck(result, "recovers-after-healing").verdict, "holds");
 });
 
-test("a deadline that a user declares for a built-in database is strict", async (t) => {
+test("a deadline that a user declares for a built-in database is strict [slow]", async (t) => {
   const scenario = await parseScenario(lateElection("-60s"));
   const [only] = scenario.cases;
   const checks = getSystemChecks(only!.system);

@@ -62,7 +62,7 @@ for (const [name, file] of Object.entries({
   "a wiped Cassandra node": wipe("cassandra:ONE"),
   "a wiped Dynamo node": wipe("dynamo:R1W1"),
 })) {
-  test(`the outcome, the metric, the incidents and the check count the same loss for ${name}`, async (t) => {
+  test(`the outcome, the metric, the incidents and the check count the same loss for ${name} [check]`, async (t) => {
     const result = await run(`${file}\nexpect: { holds: ${survival} }`);
     const count = result.measures.lost!.value;
     t.like(findCheck(result), { verdict: "broken", count });
@@ -147,7 +147,7 @@ for (const [name, file] of Object.entries({
   });
 }
 
-test("Cassandra's lost copies do not excuse the lost increment of another counter", async (t) => {
+test("Cassandra's lost copies do not excuse the lost increment of another counter [slow]", async (t) => {
   const file = wipe("cassandra:ONE").replace("put", "add-one");
   t.is(await explainDroppedWrite(file, "no-lost-updates"), undefined);
   t.is((await run(file)).verdict, "holds");
@@ -172,7 +172,7 @@ ${more}`;
 
 const partition = "{ at: 100ms, partition: [one, two] }";
 
-test("LOCAL_SERIAL in two data centers has a bad outcome, which fails only an expectation", async (t) => {
+test("LOCAL_SERIAL in two data centers has a bad outcome, which fails only an expectation [slow]", async (t) => {
   const result = await run(locks("LOCAL_SERIAL", partition));
   t.is(result.verdict, "holds");
   t.like(describeCaseOutcome(result), {

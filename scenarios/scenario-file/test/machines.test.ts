@@ -17,7 +17,7 @@ const describeSaturation = (resource: string) =>
   );
 
 for (const system of others) {
-  test(`${system} queues a million writes per second with the default machine`, async (t) => {
+  test(`${system} queues a million writes per second with the default machine [slow]`, async (t) => {
     const result = await run(`systems: [${system}]
 workload: { rate: 1000000/s, writes: 100%, keys: 1G, itemBytes: 200B }
 duration: 10ms`);
@@ -40,7 +40,7 @@ duration: 10ms`);
 }
 
 for (const system of ["dynamodb", ...others]) {
-  test(`${system} recovers from a saturated CPU or disk, and more cores avoid the first`, async (t) => {
+  test(`${system} recovers from a saturated CPU or disk, and more cores avoid the first [slow]`, async (t) => {
     const runWith = (settings: string) =>
       run(`systems: [${system}]
 settings: { ${settings} }
@@ -72,7 +72,7 @@ duration: 2s`;
   });
 }
 
-test("an overloaded DynamoDB node drains before the final reads", async (t) => {
+test("an overloaded DynamoDB node drains before the final reads [slow]", async (t) => {
   const result = await run(`systems: [dynamodb]
 settings: { nodeCpuTimePerWcu: 10ms }
 workload: { rate: 150/s, writes: 100%, keys: 1000 }
@@ -93,7 +93,7 @@ duration: 2min`);
   t.regex(new Map(listFindingRows(result)).get("replica lag")!, /max at least 115\ss/);
 });
 
-test("replica lag grows once the writes exceed the bandwidth of slow disks", async (t) => {
+test("replica lag grows once the writes exceed the bandwidth of slow disks [slow]", async (t) => {
   const runAt = (rate: number) =>
     run(`systems: [postgres:local]
 settings: { synchronous_mode: off, standbyReads: on }
@@ -115,7 +115,7 @@ for (const [load, requests] of [
   [0.5, 5_000],
   [0.9, 60_000],
 ] as const) {
-  test(`the mean wait at ${100 * load}% load matches M/D/1 within 15%`, async (t) => {
+  test(`the mean wait at ${100 * load}% load matches M/D/1 within 15% [slow]`, async (t) => {
     const [service, rate] = [20_000, 50 * load];
     const measureLatency = async (time: number, count: number) => {
       const [result] = await runEachSystem(`systems: [postgres]

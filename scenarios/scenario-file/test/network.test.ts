@@ -14,7 +14,7 @@ test("Dynamo's timeouts follow the distance, unless the file sets them", async (
   t.is(await getPatience(distant, true), "50ms");
 });
 
-test("Dynamo does not consider a healthy, distant node failed", async (t) => {
+test("Dynamo does not consider a healthy, distant node failed [slow]", async (t) => {
   const [run] = await runEachSystem(
     `systems: [dynamo:R2W2]
 table: { name: Orders }
@@ -79,7 +79,7 @@ duration: 1s`);
   t.deepEqual(await listKeys(true), ["orders/key-0"]);
 });
 
-test("a client gets its first response after a power loss", async (t) => {
+test("a client gets its first response after a power loss [slow]", async (t) => {
   const runs = await runEachSystem(`systems: [postgresql:local, mysql, mongodb, cassandra, dynamo]
 workload: { rate: [30/s:2s, 0/s:38s, 30/s] }
 duration: 42s

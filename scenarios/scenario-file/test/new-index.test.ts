@@ -21,7 +21,7 @@ for (const [
   "queries with multi-Region strong consistency": { table: `${regions}, consistency: strong` },
   "queries after a router's crash": { fault: "{ at: 10s, crash: router-a-1, for: 200ms }" },
 })) {
-  test(`${title} fail until a new GSI is active`, async (t) => {
+  test(`${title} fail until a new GSI is active [check]`, async (t) => {
     const scenario = await parseScenario(`
 systems: [dynamodb]
 table: { wcu: 100, rcu: 3000, ${table} }
@@ -82,7 +82,7 @@ cases:
   - { name: low, faults: [${addIndex.replace("50", "10")}] }
   - { name: high, faults: [${addIndex.replace("50", String(high))}] }`);
 
-test("a GSI's write capacity does not change the time of its backfill", async (t) => {
+test("a GSI's write capacity does not change the time of its backfill [slow]", async (t) => {
   const file = `table: { wcu: 100, rcu: 100, stored: 10GB }
 workload: { rate: 5/s, keys: 20, itemBytes: 1000 }
 duration: 6s`;
@@ -102,7 +102,7 @@ duration: 6s`;
   }
 });
 
-test("a backfill alone does not throttle a GSI", async (t) => {
+test("a backfill alone does not throttle a GSI [slow]", async (t) => {
   const file = `table: { wcu: 100, rcu: 100 }
 workload: { rate: 5/s, requests: put, keys: 400, items: 400, itemBytes: 500, attributes: { day: 100 } }
 duration: 20s`;

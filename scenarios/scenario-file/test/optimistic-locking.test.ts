@@ -23,7 +23,7 @@ for (const [requests, systems] of [
   ["add-one-if-unchanged", "dynamodb, mongodb, postgres, mysql"],
   ["put-if-unchanged", "dynamodb, cassandra, mongodb, postgres"],
 ] as const) {
-  test(`${requests} rarely fails its condition at a low rate`, async (t) => {
+  test(`${requests} rarely fails its condition at a low rate [slow]`, async (t) => {
     const runs = await countAttempts(systems, `rate: 2/s, requests: ${requests}`, "30s");
     for (const { name, failures, reads, written, conflicts } of runs) {
       t.deepEqual(failures, [], name);
@@ -52,7 +52,7 @@ test("a database without conditional increments serves no part of them", async (
   );
 });
 
-test("a plan counts the reads and retries of optimistic locking", (t) => {
+test("a plan counts the reads and retries of optimistic locking [slow]", (t) => {
   const common = { requests: "add-one-if-unchanged", keys: "1", rate: "200/s", length: "5s" };
   const runWithOldItem = runEvents({ load: { ...common, oldItem: "" } });
   // With the old item, each arrival reads once. A plan has the mean number of arrivals.

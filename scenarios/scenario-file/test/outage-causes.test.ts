@@ -26,7 +26,7 @@ duration: 150s`;
 const noCandidate =
   /^[\d.]+ s of waiting for a standby that could take over \(the synchronous standby storage-\S+ was unavailable\)$/;
 
-test("no standby takes over while the only synchronous one is down", async (t) => {
+test("no standby takes over while the only synchronous one is down [slow]", async (t) => {
   const { cause, outage, recording } = await run(lostDataCenter(", for: 2min"), { record: true });
   t.regex(cause, noCandidate);
   t.like(outage!.causes![0], { machines: ["storage-dc1-2"], until: 140e6 });
@@ -34,7 +34,7 @@ test("no standby takes over while the only synchronous one is down", async (t) =
   t.regex(recording.cases[0]!.films!["outage-1"]!.title, /^How writes resumed after the .* ended$/);
 });
 
-test("an outage that never ends has a cause", async (t) => {
+test("an outage that never ends has a cause [slow]", async (t) => {
   const facts = await run(lostDataCenter(""));
   t.regex(facts.cause, noCandidate);
   t.regex(describeOutages(facts)!, /\(unfinished when the workload ended\)$/);
@@ -48,12 +48,12 @@ faults: [${faults}]
 duration: ${duration}s`;
 
 for (const fault of ["pause", "crash"])
-  test(`a ${fault} of the primary and its synchronous standby is not failure detection`, async (t) => {
+  test(`a ${fault} of the primary and its synchronous standby is not failure detection [slow]`, async (t) => {
     const faults = `{ at: 10s, ${fault}: [primary, standby], for: 70s }`;
     t.regex((await run(inThreeZones('synchronous_mode: "on"', faults, 115))).cause, noCandidate);
   });
 
-test("a stale primary that yields to a longer log is not a slow client", async (t) => {
+test("a stale primary that yields to a longer log is not a slow client [slow]", async (t) => {
   const faults = `{ at: 2s, isolate: storage-a-1, for: 110s },
     { at: 70s, partition: [[storage-b-1, storage-c-1], lock-servers], for: 90s }`;
   const { cause } = await run(inThreeZones('synchronous_mode: "off"', faults, 170));
@@ -71,7 +71,7 @@ test("rolled-back writes are a cause of their own", async (t) => {
   );
 });
 
-test("a new leader that needs a third replica does not wait for the old lease", async (t) => {
+test("a new leader that needs a third replica does not wait for the old lease [slow]", async (t) => {
   const { cause } = await run(
     `
 systems: [dynamodb]

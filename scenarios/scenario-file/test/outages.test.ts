@@ -27,7 +27,7 @@ test("keys without a quorum are unavailable until their replica returns", async 
   t.regex(text, /^writes to some keys unavailable for up to [56]\.\d+ s$/);
 });
 
-test("a count of partitions belongs to one side, and each side has one value", async (t) => {
+test("a count of partitions belongs to one side, and each side has one value [slow]", async (t) => {
   const { text, sides, minorityOutage } = await run(
     "systems: dynamodb",
     regions,
@@ -42,7 +42,7 @@ test("a count of partitions belongs to one side, and each side has one value", a
   t.deepEqual(sides!.find(({ position }) => position === "minority")!.outage, minorityOutage);
 });
 
-test("if one link between zones fails, the outage is that of the worse side", async (t) => {
+test("if one link between zones fails, the outage is that of the worse side [slow]", async (t) => {
   const { text, sides, outage } = await run(
     "systems: dynamodb",
     "table: {}",
@@ -62,7 +62,7 @@ test("if one link between zones fails, the outage is that of the worse side", as
   t.is(outage!.until - outage!.from, Math.max(...lengths));
 });
 
-test("a short outage of all keys is not attributed to partitions", async (t) => {
+test("a short outage of all keys is not attributed to partitions [slow]", async (t) => {
   const { text } = await run(
     "systems: dynamodb",
     "table: {partitionKey: id}",
@@ -77,7 +77,7 @@ test("a short outage of all keys is not attributed to partitions", async (t) => 
   t.regex(text, /^writes unavailable for 1\.\d+ s( to 1\.\d+ s)?$/);
 });
 
-test("the time without a majority is not counted as election", async (t) => {
+test("the time without a majority is not counted as election [slow]", async (t) => {
   const { outage } = await run(
     "systems: mongodb:w:1+local",
     "topology: {zones: [a, b]}",
@@ -89,7 +89,7 @@ test("the time without a majority is not counted as election", async (t) => {
   t.regex(describePhases(outage!)!, /of waiting for a majority of the replicas/);
 });
 
-test("a node that returns in time is not reported as replaced", async (t) => {
+test("a node that returns in time is not reported as replaced [slow]", async (t) => {
   const { repairs } = await run(
     "systems: dynamodb",
     "workload: {rate: 20/s, writes: 1}",
@@ -117,7 +117,7 @@ test("a takeover does not end an outage while writes still fail", async (t) => {
   t.regex(text, /^writes unavailable for 2[345]\.\d s$/);
 });
 
-test("throttling does not join the outages of two network partitions", async (t) => {
+test("throttling does not join the outages of two network partitions [slow]", async (t) => {
   const { text, minorityOutage } = await run(
     "systems: [dynamodb]",
     "table: { wcu: 5 }",
@@ -130,7 +130,7 @@ test("throttling does not join the outages of two network partitions", async (t)
   t.is(minorityOutage!.maxLength, undefined);
 });
 
-test("an outage after a network partition is not attributed to its majority side", async (t) => {
+test("an outage after a network partition is not attributed to its majority side [slow]", async (t) => {
   const { text } = await run(
     "systems: [dynamodb]",
     "workload: { rate: 20/s }",

@@ -27,7 +27,7 @@ for (const [system, isAvailable] of [
   ["cassandra:ONE", true],
   ["cassandra:QUORUM", false],
 ] as const)
-  test(`the minority side of ${system} is ${isAvailable ? "" : "not "}available`, async (t) => {
+  test(`the minority side of ${system} is ${isAvailable ? "" : "not "}available [slow]`, async (t) => {
     for (const seed of [1, 2, 3])
       t.like((await isolateZone(seed, system)).sides, [
         { position: "minority", isAvailable },
@@ -56,7 +56,7 @@ test("the outcome has exactly the one length of each side", async (t) => {
   t.regex(text, /majority side \(recurring/);
 });
 
-test("only the larger side of a replica set resumes, and an even split waits for a majority", async (t) => {
+test("only the larger side of a replica set resumes, and an even split waits for a majority [slow]", async (t) => {
   const split = (nodes: number, seed: number) =>
     run(
       seed,

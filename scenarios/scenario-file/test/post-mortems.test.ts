@@ -18,7 +18,7 @@ async function runCases(text: string, seed = 1) {
 const run = async (text: string) => (await runCases(text))[0]!;
 
 for (const name of ["github-2018", "monzo-2019", "region-failover"]) {
-  test(`the example ${name} meets its expectations in both cases`, async (t) => {
+  test(`the example ${name} meets its expectations in both cases [slow]`, async (t) => {
     const path = new URL(`../../../docs/example/${name}.yaml`, import.meta.url);
     const cases = await runCases(readFileSync(path, "utf8"), 3);
     t.deepEqual(
@@ -41,7 +41,7 @@ workload: { rate: 22/s, writes: 100%, keys: 1G }
 faults: [{ at: 10s, isolate: east, for: 43s }]
 duration: 60s`;
 
-test("a site without nodes or clients votes, so an isolated primary loses its writes", async (t) => {
+test("a site without nodes or clients votes, so an isolated primary loses its writes [slow]", async (t) => {
   const { rows, metric, outcome } = await run(witnessSite());
   t.is(rows.voters, "1 in east, 1 in west, 1 in cloud");
   t.true(Math.abs(metric("lost") - 954) < 100, `${metric("lost")}`);
@@ -60,7 +60,7 @@ workload: { rate: 5/s, writes: 100% }
 faults: [{ at: 2s, ${fault} }]
 duration: 50s`;
 
-test("a voter allows a failover, and nofailover prevents it", async (t) => {
+test("a voter allows a failover, and nofailover prevents it [slow]", async (t) => {
   const count = async (west: string) =>
     (await runCases(twoSites("postgres:local, mongodb:w:1", west, "outage: east"))).map(
       ({ metric }) => metric("failovers"),
@@ -90,7 +90,7 @@ for (const [action, verb] of [
   ["join", "joined"],
   ["remove", "left"],
 ]) {
-  test(`${action} hides existing rows only without streaming`, async (t) => {
+  test(`${action} hides existing rows only without streaming [slow]`, async (t) => {
     const entry = `at: 1s, ${action}: [storage-a-2, storage-b-2]`;
     const unsafe = await run(ring(`{ ${entry}, streaming: false }`));
     t.is(
@@ -164,7 +164,7 @@ async function listRegionsBySecond(text: string) {
 }
 
 for (const workload of ["", ", requests: transact-put", ", requests: put, batch: 2"]) {
-  test(`clients fail over after errors, and fail back${workload}`, async (t) => {
+  test(`clients fail over after errors, and fail back${workload} [check]`, async (t) => {
     const failover = "clientFailover: { afterFailures: 2, failBackAfter: 10s }";
     t.deepEqual(await listRegionsBySecond(globalTable(endpointOutage, failover, workload)), {
       failures: [],
@@ -173,7 +173,7 @@ for (const workload of ["", ", requests: transact-put", ", requests: put, batch:
   });
 }
 
-test("a write that another Region serves ends the outage, also across phases", async (t) => {
+test("a write that another Region serves ends the outage, also across phases [slow]", async (t) => {
   const { metric } = await run(`systems: [dynamodb]
 topology:
   regions: { east: { clients: 0 }, west: { clients: 0 }, app: { nodes: 0 } }
@@ -185,7 +185,7 @@ faults: [{ at: 10s, outage: east, for: 20s }]`);
   t.true(metric("longestOutage") > 1_000 && metric("longestOutage") < 3_000);
 });
 
-test("clients switch Regions at the times of the timeline", async (t) => {
+test("clients switch Regions at the times of the timeline [slow]", async (t) => {
   const switches = "{ at: 7s, switch-region: west }, { at: 16s, switch-region: home }";
   const text = globalTable(`${endpointOutage}, ${switches}`);
   t.deepEqual((await listRegionsBySecond(text)).regions, ["east", "west", "west", "east"]);
@@ -194,7 +194,7 @@ test("clients switch Regions at the times of the timeline", async (t) => {
   t.true(metric("longestOutage") > 3_500 && metric("longestOutage") < 6_000);
 });
 
-test("a read after a switch is checked against the writes in the other Region", async (t) => {
+test("a read after a switch is checked against the writes in the other Region [slow]", async (t) => {
   const faults = "{ at: 2s, partition: [east, west], for: 15s }, { at: 10s, switch-region: west }";
   const { verdict, metric } = await run(
     `${globalTable(faults)}\nexpect: { holds: no-stale-reads }`,
@@ -203,7 +203,7 @@ test("a read after a switch is checked against the writes in the other Region", 
   t.true(metric("staleReads") > 0);
 });
 
-test("a global table with clients in one Region has its initial items in all", async (t) => {
+test("a global table with clients in one Region has its initial items in all [slow]", async (t) => {
   const reads = ", items: 10, writes: 0%, reads: strong";
   for (const faults of ["", "{ at: 5s, switch-region: west }"]) {
     const phases = "phases: { first: { until: 10s }, second: {} }";

@@ -29,7 +29,7 @@ const listDueReads = (attempts: readonly Operation[], after: number) =>
     )
     .sort();
 
-test("every acknowledged write is read once, after exactly the delay", async (t) => {
+test("every acknowledged write is read once, after exactly the delay [slow]", async (t) => {
   const workloads = [
     [
       "dynamodb, dynamo, cassandra, mongodb, postgres",
@@ -60,7 +60,7 @@ test("the delay does not change the other requests", async (t) => {
   t.deepEqual(await listWrites("0ms"), await listWrites("500ms"));
 });
 
-test("reads at once are stale at weak levels, and fresh at strong ones", async (t) => {
+test("reads at once are stale at weak levels, and fresh at strong ones [slow]", async (t) => {
   const weak = "dynamodb:eventual, dynamo:R1W1, cassandra:ONE";
   const text = file(
     `${weak}, dynamodb:strong, cassandra:QUORUM`,
@@ -70,7 +70,7 @@ test("reads at once are stale at weak levels, and fresh at strong ones", async (
   t.deepEqual(shares, [true, true, true, false, false]);
 });
 
-test("the workload's index is queried for the written key, and a delete gets a get", async (t) => {
+test("the workload's index is queried for the written key, and a delete gets a get [slow]", async (t) => {
   const workload =
     "rate: 30, requests: { put: 4, delete: 1 }, index: by-email, readBack: { after: 1s }";
   const text = file(
@@ -92,7 +92,7 @@ test("the workload's index is queried for the written key, and a delete gets a g
   }
 });
 
-test("a stale query of an LSI is not blamed on the lag of the table's GSI", async (t) => {
+test("a stale query of an LSI is not blamed on the lag of the table's GSI [slow]", async (t) => {
   const indexes = "[{ name: gsi, partitionKey: title }, { name: lsi, sortKey: language }]";
   const rest = `table: { partitionKey: id, sortKey: part, indexes: ${indexes} }\nduration: 2s`;
   for (const index of ["gsi", "lsi"]) {
@@ -107,7 +107,7 @@ test("a stale query of an LSI is not blamed on the lag of the table's GSI", asyn
   }
 });
 
-test("a remote client reads in another Region, also across a network partition", async (t) => {
+test("a remote client reads in another Region, also across a network partition [slow]", async (t) => {
   const run = async (faults: string) => {
     const rest = `table: { regions: [us-east-1, eu-west-1], allRegions: true }\nduration: 8s\n${faults}`;
     const workload = "rate: 10, writes: 1, reads: strong, readBack: { after: 4s, remote: true }";
@@ -121,7 +121,7 @@ test("a remote client reads in another Region, also across a network partition",
   t.is(divided.metric("staleReads"), 1);
 });
 
-test("the stale GSI reads agree with the published study", async (t) => {
+test("the stale GSI reads agree with the published study [slow]", async (t) => {
   // The study's client adds 4.1 ms. The tolerance is that of docs/validation.md, a factor of two.
   for (const [wait, published] of [
     [0, 0.0346],
@@ -163,7 +163,7 @@ test("a plan says that it cannot count the reads", async (t) => {
   t.regex(JSON.stringify(result), /a plan does not count the reads of readBack/);
 });
 
-test("a failure shrinks to one write and its read", async (t) => {
+test("a failure shrinks to one write and its read [slow]", async (t) => {
   for (const remote of [false, true]) {
     const workload = `writes: 1, readBack: { after: 0ms, remote: ${remote} }`;
     const rest = "duration: 2s\nexpect: { holds: no-stale-reads }";
@@ -173,7 +173,7 @@ test("a failure shrinks to one write and its read", async (t) => {
   }
 });
 
-test("compare times the reads from each database's own acknowledgments", async (t) => {
+test("compare times the reads from each database's own acknowledgments [slow]", async (t) => {
   const workload = "rate: 200, writes: 1, reads: eventual, readBack: { after: 0ms }";
   const built = await parseScenario(file("dynamodb-partition", workload));
   const { system, workload: load = built.workload! } = built.cases[0]!;
@@ -211,7 +211,7 @@ test("a read-back that cannot happen is rejected", async (t) => {
     await t.throwsAsync(runFile(file("dynamodb", workload)), { message });
 });
 
-test("the visibility curve counts the items that a query of the index did not find", async (t) => {
+test("the visibility curve counts the items that a query of the index did not find [slow]", async (t) => {
   const workload = "rate: 50, requests: put, index: by-email, readBack: { after: 10ms }";
   const text = file("dynamodb", workload, `${emailTable}\nduration: 2s`);
   const { staleness, facts } = simulate(await parseScenario(text), { seed: 1 }).cases[0]!;

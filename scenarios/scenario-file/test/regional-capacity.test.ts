@@ -12,7 +12,7 @@ ${more}`);
   return { verdict, served: measures.requestsServed!.value };
 }
 
-test("each Region of a strongly consistent table has its own read capacity", async (t) => {
+test("each Region of a strongly consistent table has its own read capacity [slow]", async (t) => {
   const { verdict, served } = await measureServed("rcu: 60, wcu: 10..20");
   t.is(verdict, "holds");
   t.true(served > 0.99);
@@ -24,7 +24,7 @@ for (const [name, table, more, writes] of [
   ["a write consumes capacity in every Region", "rcu: 60, wcu: 120", "", "100%"],
   ["replays keep one read capacity", "rcu: 60, wcu: 10", "settings: { regionalReadCapacity: off }"],
 ]) {
-  test(name!, async (t) => {
+  test(`${name} [check]`, async (t) => {
     const { verdict, served } = await measureServed(table!, more, writes);
     t.is(verdict, "holds");
     t.true(served > 0.4 && served < 0.85, String(served));

@@ -55,7 +55,7 @@ test("a comparison gives the reason for an unknown, and counts for a small sampl
   t.true(notes.includes('"linearizable" is unknown: it gave up'));
 });
 
-test("the partition run of PACELC keeps a low rate", async (t) => {
+test("the partition run of PACELC keeps a low rate [slow]", async (t) => {
   const file = await parseScenario("systems: dynamodb\nworkload: {rate: 10/s}\nduration: 3s");
   const contenders = await loadContenders(file, undefined);
   const { requestsInCut = 0, cut } = measureTradeOffs(file, contenders, { seed: 1 });

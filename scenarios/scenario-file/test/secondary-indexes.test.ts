@@ -11,7 +11,7 @@ for (const [systems, write] of [
   ["dynamodb, cassandra:ONE, mongodb, postgres", "put"],
   ["dynamodb, mongodb, postgres", "add-one"],
 ] as const) {
-  test(`an index query returns a third of the 30 items that ${write} creates`, async (t) => {
+  test(`an index query returns a third of the 30 items that ${write} creates [slow]`, async (t) => {
     for (const { name, failures, metric } of await runEachSystem(createFile(systems, write))) {
       t.deepEqual(failures, [], name);
       const items = metric("queryItemsEach");

@@ -41,7 +41,7 @@ test("an outage that has not ended cannot meet an upper limit", async (t) => {
     t.is((await runMongodb("crash: followers", expect)).verdict, "unknown", expect);
 });
 
-test("the requests of a Region that is down are reported as not sent", async (t) => {
+test("the requests of a Region that is down are reported as not sent [slow]", async (t) => {
   const { measures, headline, sentence } = await run(
     "systems: [dynamodb]",
     "table: { regions: [us-east-1, us-west-2] }",
@@ -54,7 +54,7 @@ test("the requests of a Region that is down are reported as not sent", async (t)
   t.regex(sentence, /served 100 % of sent requests: about 3[234][.\d]* %/);
 });
 
-test("stopped clients degrade the outcome, but are no outage of the database", async (t) => {
+test("stopped clients degrade the outcome, but are no outage of the database [slow]", async (t) => {
   for (const kind of ["crash", "pause"]) {
     const { tone, headline } = await runMongodb(`${kind}: clients-b, for: 12s`);
     t.is(tone, "degraded");
@@ -62,7 +62,7 @@ test("stopped clients degrade the outcome, but are no outage of the database", a
   }
 });
 
-test("the outcome says that the retry quota ran out", async (t) => {
+test("the outcome says that the retry quota ran out [slow]", async (t) => {
   const { cases, requests, headline } = await run(
     "systems:",
     "  - { system: dynamodb, label: quota, client: { attempts: 10 } }",
@@ -76,7 +76,7 @@ test("the outcome says that the retry quota ran out", async (t) => {
   t.is(cases[1]!.facts!.requests!.retriesDenied, undefined);
 });
 
-test("retries that meet their own write are explained, and count in the latency", async (t) => {
+test("retries that meet their own write are explained, and count in the latency [slow]", async (t) => {
   const { requests, measures, headline } = await run(
     "systems: [dynamodb]",
     "table: { partitionKey: id }",

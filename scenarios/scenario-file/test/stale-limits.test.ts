@@ -37,7 +37,7 @@ test("stale reads are evidence, although they returned no item", async (t) => {
   t.like(await checkLimit("dynamodb", workload, limit), { verdict: "holds" });
 });
 
-test("a limit has the standing of the reads that it counts", async (t) => {
+test("a limit has the standing of the reads that it counts [slow]", async (t) => {
   const mixed = `reads: strong, requests: { put: 1, get: 1, query: 1 }, ${queries}`;
   const gets = await checkLimit("dynamodb", mixed, "staleReads: { max: 0 }");
   t.like(gets, { verdict: "holds", standing: undefined });

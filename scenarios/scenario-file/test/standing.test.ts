@@ -38,7 +38,7 @@ function describeSweep({ cases }: RunResult): string {
 const nineReplicas = `topology: { zones: { a: 3, b: 3, c: 3 }, replicationFactor: 9 }
 expect: { holds: [no-stale-reads] }`;
 
-test("fresh reads are guaranteed only if the quorums overlap", async (t) => {
+test("fresh reads are guaranteed only if the quorums overlap [slow]", async (t) => {
   const result = await run(`${nineReplicas}
 systems: [dynamo:R1W5, dynamo:R5W5]
 settings: { conflictResolution: last-writer-wins }
@@ -50,7 +50,7 @@ duration: 5s`);
   t.regex(explainVerdict(result), /in dynamo:R1W5: none seen, but not guaranteed/);
 });
 
-test("conflicting versions do not replace the result about freshness", async (t) => {
+test("conflicting versions do not replace the result about freshness [slow]", async (t) => {
   const result = await run(`${nineReplicas}
 systems: [dynamo:R4W5, dynamo:R5W5]
 workload: { rate: 100/s, keys: 3 }
@@ -71,7 +71,7 @@ duration: 25s`);
   t.regex(listEntries(result)[0]!.text, /^No stale reads, but/);
 });
 
-test("eventual reads meet expectations without a guarantee, and strong reads with one", async (t) => {
+test("eventual reads meet expectations without a guarantee, and strong reads with one [slow]", async (t) => {
   const count = async (level: string) => {
     const { verdict, cases } = await run(`systems: [dynamodb:${level}]
 duration: 10s
@@ -111,7 +111,7 @@ duration: 1s`);
   t.regex(entries[1]!.notGuaranteed!, /semisynchronous replication falls back/);
 });
 
-test("the headline of an asynchronous failover says that durability is not guaranteed", async (t) => {
+test("the headline of an asynchronous failover says that durability is not guaranteed [slow]", async (t) => {
   const result = await run(`systems: [postgres:local]
 workload: { rate: 20/s, writes: 100% }
 duration: 45s
@@ -184,7 +184,7 @@ for (const [invariant, file, seed] of [
   ["dynamo-version-ids-are-unique", lyingDisks("dynamo")],
   ["logs-agree", `${oneCopy("writes: 70%, keys: 20")}\nduration: 6s`, 9127],
 ] as const) {
-  test(`${invariant} may fail outside its assumptions, unless a file expects it`, async (t) => {
+  test(`${invariant} may fail outside its assumptions, unless a file expects it [check]`, async (t) => {
     const result = await run(file, seed);
     t.is(result.verdict, "holds");
     t.true(listAllowed(result.cases[0]!).includes(invariant));
@@ -194,7 +194,7 @@ for (const [invariant, file, seed] of [
   });
 }
 
-test("with writeQuorum=1, a leader that replaces its followers may serve beside its successor", async (t) => {
+test("with writeQuorum=1, a leader that replaces its followers may serve beside its successor [slow]", async (t) => {
   const file = `systems: [dynamodb]
 settings: { writeQuorum: 1 }
 workload: { rate: 20/s, writes: 100%, keys: 20 }

@@ -38,12 +38,12 @@ for (const fault of [
   "partition: [streams-c, reader]",
   "partition: [streams-c, [storage-a-1, storage-b-1, storage-c-1, streams-a, streams-b]]",
 ]) {
-  test(`a stream survives ${fault}`, async (t) => {
+  test(`a stream survives ${fault} [slow]`, async (t) => {
     t.deepEqual(await runTakeover(streamFile(fault)), faultless);
   });
 }
 
-test("a stream survives the loss of each server's disk in turn", async (t) => {
+test("a stream survives the loss of each server's disk in turn [slow]", async (t) => {
   const faults = ["c", "a", "b"].map(
     (zone, at) => `at: ${1 + 7 * at}s, wipe: streams-${zone}, for: 6s`,
   );
@@ -61,12 +61,12 @@ for (const fault of [
   "isolate: replicators",
   ...["crash", "pause", "wipe"].map((kind) => `${kind}: replicators`),
 ]) {
-  test(`a global table survives ${fault}`, async (t) => {
+  test(`a global table survives ${fault} [slow]`, async (t) => {
     t.deepEqual(await runTakeover(globalFile(fault)), faultless);
   });
 }
 
-test("a busy replicator does not return to a router in a lost zone", async (t) => {
+test("a busy replicator does not return to a router in a lost zone [slow]", async (t) => {
   const file = globalFile("zone-outage: eu-west-1-a").replace("rate: 5/s", "rate: 40/s");
   const [run] = await runEachSystem(file.replace("max: 10s", "max: 5s"));
   t.true(run!.metric("replicationLagMax") < 5_000, `${run!.metric("replicationLagMax")} ms`);

@@ -13,7 +13,7 @@ async function listLimits(text: string, seed = 1) {
   ).sort();
 }
 
-test("a Region outage does not make 4 RCU reach a limit of 12,000", async (t) => {
+test("a Region outage does not make 4 RCU reach a limit of 12,000 [slow]", async (t) => {
   const file = `systems: [dynamodb]
 table: { partitionKey: id, maxWcu: 5, regions: [us-east-1, us-west-2, us-east-2], consistency: strong }
 workload: { rate: 20/s, keys: 50, requests: { put-if-absent: 1, get: 1 } }
@@ -28,7 +28,7 @@ duration: 48s`;
   t.deepEqual(await listLimits(withoutShare, 195), ["read fallback", "write maximum"]);
 });
 
-test("throttling without admission control is not attributed to ample capacity", async (t) => {
+test("throttling without admission control is not attributed to ample capacity [slow]", async (t) => {
   for (const batch of ["", ", batch: 5"]) {
     const file = `systems: dynamodb
 table: { wcu: 900, start: in-service, indexes: [{ partitionKey: state }] }

@@ -51,7 +51,7 @@ test("timer phases do not change the workload", async (t) => {
 });
 
 for (const system of ["dynamodb", "dynamodb-partition"]) {
-  test(`the outage of ${system} does not depend on the time of the crash`, async (t) => {
+  test(`the outage of ${system} does not depend on the time of the crash [slow]`, async (t) => {
     const sample = (at: string) =>
       Promise.all(
         listSeeds(40).map(async (seed) => {

@@ -32,14 +32,14 @@ async function run(text: string, expect: Scenario["cases"][number]["expect"] = [
 const checksOf = ({ cases }: Scenario, name: string) =>
   cases.find((each) => each.name === name)!.expect;
 
-test("one hot key is throttled at 1,000 WCU", async (t) => {
+test("one hot key is throttled at 1,000 WCU [slow]", async (t) => {
   const { metric } = await run(
     "workload: {rate: 100/s, writes: 1, itemBytes: 30KB, keys: 1}\nduration: 20s",
   );
   t.true(Math.abs(metric("requestsServed") - 1 / 3) < 0.04, `${metric("requestsServed")}`);
 });
 
-test("three Regions are a global table, which an isolated Region can still write", async (t) => {
+test("three Regions are a global table, which an isolated Region can still write [slow]", async (t) => {
   const { verdict, metric } = await run(`
 topology: {dataCenters: [us-east-1, us-west-2, eu-west-1], roundTrip: 80ms}
 workload: {rate: 20/s, keys: 5}
@@ -75,7 +75,7 @@ faults: [{at: 1s, isolate: eu, for: 1500ms}]`);
   t.true(systems[0]!.figures.staleReads!.value > 0.3);
 });
 
-test("a second crash after 15 minutes finds the first replica replaced", async (t) => {
+test("a second crash after 15 minutes finds the first replica replaced [slow]", async (t) => {
   const { metric } = await run(`workload: {rate: 2/s}
 faults: [{at: 10s, crash: leader}, {at: 15min, crash: leader}]
 duration: 17min`);
@@ -100,7 +100,7 @@ duration: 2s`);
   t.is(verdict, "holds", failures);
 });
 
-test("a file reproduces index-lag", async (t) => {
+test("a file reproduces index-lag [slow]", async (t) => {
   const { verdict, failures } = await run(
     `table: {indexes: [{partitionKey: customer}]}
 workload: {rate: 60/s, writes: 1, keys: 4000, items: 0, attributes: {customer: 500}}
@@ -110,7 +110,7 @@ duration: 15s`,
   t.is(verdict, "holds", failures);
 });
 
-test("a file reproduces index-back-pressure", async (t) => {
+test("a file reproduces index-back-pressure [slow]", async (t) => {
   const { verdict, failures } = await run(
     `table: {wcu: 400, indexes: [{partitionKey: customer, projection: keys-only, wcu: 60}]}
 settings: {burstSeconds: 0, gsiMinQueueSize: 300}
@@ -122,7 +122,7 @@ duration: 8s`,
   t.is(verdict, "holds", failures);
 });
 
-test("a file reproduces global-table", async (t) => {
+test("a file reproduces global-table [slow]", async (t) => {
   const { verdict, failures } = await run(
     `table: {name: orders, regions: [us, eu]}
 workload: {rate: 120/s, requests: {put: 30, add-one: 40, delete: 15, get: 15}, keys: 200, items: 0}
@@ -140,7 +140,7 @@ for (const [name, stored, duration] of [
   ["100 MB", "100000kB", "40s"],
   ["10 GB", "10000000kB", "500s"],
 ] as const) {
-  test(`a file reproduces healing-time-by-size for ${name}`, async (t) => {
+  test(`a file reproduces healing-time-by-size for ${name} [check]`, async (t) => {
     const { verdict, failures } = await run(
       `table: {stored: ${stored}, partitions: 1}
 settings: {splitting: off}
@@ -154,7 +154,7 @@ duration: ${duration}`,
 }
 
 /** The catalog measures each phase as a tenant. A file has one workload, so a phase is a difference. */
-test("a file reproduces hot-partition", async (t) => {
+test("a file reproduces hot-partition [slow]", async (t) => {
   const countAdmitted = async (keys: string, seconds: number) => {
     const { metric } = await run(`table: {partitions: 1}
 settings: {consumptionWindow: 2, splitTriggerDelay: 2s, minSplitDuration: 2s, maxSplitDuration: 2.5s, splitCheckInterval: 500ms}

@@ -79,7 +79,7 @@ for (const [system, metric, end, replacement] of [
     t.is((await limit(replacement)).verdict, "holds");
   });
 
-test("loose outage limits hold in ordinary files with one fault", async (t) => {
+test("loose outage limits hold in ordinary files with one fault [slow]", async (t) => {
   const faults = [
     "crash: leader",
     "kill: follower",

@@ -17,7 +17,7 @@ for (const [systems, keys] of [
   ["postgres:on", "settings: { synchronous_mode: true }\ntopology: { regions: [a, b], leader: b }"],
   ["postgres, mongodb", "faults: [{ at: 0s, slow-link: 20ms, for: 3s }]"],
 ]) {
-  test(`no request fails or waits for startup on ${systems} with ${keys}`, async (t) => {
+  test(`no request fails or waits for startup on ${systems} with ${keys} [check]`, async (t) => {
     const workload = "workload: { rate: 100/s, keys: 1M, items: 0, reads: strong }\nduration: 3s";
     for (const { name, failures, attempts } of await runEachSystem(
       `systems: [${systems}]\n${workload}\n${keys}`,

@@ -2,7 +2,7 @@ import test from "ava";
 import { runScenario } from "../../engine/run.ts";
 import { parseScenario } from "../scenario-file.ts";
 
-test("a table with a witness and initial items stays linearizable through a Region outage", async (t) => {
+test("a table with a witness and initial items stays linearizable through a Region outage [slow]", async (t) => {
   const scenario = await parseScenario(`
 systems: [dynamodb]
 table: { wcu: 200, regions: [us-east-1, us-west-2, us-east-2], consistency: strong, witness: us-east-2 }

@@ -52,7 +52,7 @@ for (const [situation, fault] of [
   ["1% packet loss", packetLoss({ share: 0.01, ...between(500, 9_500) })],
   ["a 200 ms partition", cut({ groups: [["a"], ["b", "c"]], ...between(5_100, 5_300) })],
 ] as const) {
-  test(`Cassandra only delays requests during ${situation}`, (t) => {
+  test(`Cassandra only delays requests during ${situation} [slow]`, (t) => {
     for (const seed of [1, 2, 3]) {
       const { load, failed } = run([fault], 10, { seed, perSecond: 50 });
       t.deepEqual(failed, []);
@@ -106,7 +106,7 @@ test("a kill excuses the loss of a write only within 100 ms, and a power loss un
   t.regex(findExemption(crash, 150)!, /unsynced commit log/);
 });
 
-test("a killed or restarted node causes no timeouts, and a silent one only a few", (t) => {
+test("a killed or restarted node causes no timeouts, and a silent one only a few [slow]", (t) => {
   const outage = { machine, ...between(1_000, 6_000) };
   t.false(listErrors(run([kill(outage)], 7).failed).includes("time-out"));
   t.deepEqual(run([restart(outage)], 7).failed, []);
@@ -128,7 +128,7 @@ test("a driver's clients fail at once if it is killed, and time out if it is sil
 
 const partition = cut({ groups: [["a"], ["b", "c"]], ...between(1_000, 45_000) });
 
-test("at ONE, the minority side times out until one silent replica has ten requests in flight", (t) => {
+test("at ONE, the minority side times out until one silent replica has ten requests in flight [slow]", (t) => {
   const all = run([partition], 45, atOne).failed;
   // After 30 s, a heartbeat is the tenth request of the other silent replica.
   const failed = all.filter(({ invoked }) => invoked < seconds(30));

@@ -26,7 +26,7 @@ test("a read at EACH_QUORUM does not speculate", async (t) => {
   t.true(usual! < 0.85, `${usual}`);
 });
 
-test("a read at QUORUM speculates, and so does a replay of 0.6.0 at EACH_QUORUM", async (t) => {
+test("a read at QUORUM speculates, and so does a replay of 0.6.0 at EACH_QUORUM [slow]", async (t) => {
   for (const served of [await measureServed("QUORUM"), await measureServed("EACH_QUORUM", "0.6.0")])
     t.true(served[0] === 1 && served[1]! < 1, String(served));
 });

@@ -4,16 +4,16 @@ import { runScenario } from "../../engine/run.ts";
 import { fuzzer } from "../../releases/fuzzer-0.3.0.ts";
 import { drawCassandraRun } from "./fuzz.ts";
 
-test("generated Cassandra runs pass", (t) => {
+test("generated Cassandra runs pass [slow]", (t) => {
   t.is(findFirstFailure(drawCassandraRun, 5), undefined);
 });
 
-test("100 generated Cassandra runs pass", (t) => {
+test("100 generated Cassandra runs pass [slow]", (t) => {
   t.is(findFirstFailure(drawCassandraRun, 100), undefined);
 });
 
 for (const bug of ["hint-stamped-anew", "agreed-by-too-few", "increments-read-the-disk"]) {
-  test(`fuzzing Cassandra finds ${bug}`, (t) => {
+  test(`fuzzing Cassandra finds ${bug} [slow]`, (t) => {
     t.like(findFirstFailure(drawCassandraRun, 40, { bug }), { verdict: "broken" });
   });
 }
@@ -23,7 +23,7 @@ for (const [seed, situation] of [
   [9038, "a late acknowledgment reaches a coordinator that restarted twice in quick succession"],
   [10225, "a write at level ANY has no replica left to wait for and no hint"],
 ] as const) {
-  test(`no check fails when ${situation}`, (t) => {
+  test(`no check fails when ${situation} [check]`, (t) => {
     const options = { seed, changes: {}, mode: "fast", record: false } as const;
     const { result } = runScenario(
       fuzzer.createScenario("test", drawCassandraRun),

@@ -45,7 +45,7 @@ test("a duplicated write meets its consistency level, even if it is executed twi
   }
 });
 
-test("duplicated conditional writes are linearizable only with the duplicate filter", (t) => {
+test("duplicated conditional writes are linearizable only with the duplicate filter [slow]", (t) => {
   const run = {
     workload: createWorkload(
       { get: 1, conditionalPut: 4 },

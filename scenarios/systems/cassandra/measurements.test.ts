@@ -34,7 +34,7 @@ const isNear = (value: number, min: number, max: number) =>
   value >= 0.75 * min && value <= 1.25 * max;
 
 test.serial(
-  "a killed node is marked down after about 18.8 s, even at the start of a run",
+  "a killed node is marked down after about 18.8 s, even at the start of a run [slow]",
   async (t) => {
     for (const at of [0, 1, 2]) {
       const [{ load }] = await run(`systems: [cassandra:ALL]
@@ -48,7 +48,7 @@ duration: 25s`);
 );
 
 test.serial(
-  "QUORUM reads speculate from the start, so an early kill causes no timeout",
+  "QUORUM reads speculate from the start, so an early kill causes no timeout [slow]",
   async (t) => {
     const runs = await run(
       `systems: [cassandra:QUORUM]
@@ -136,7 +136,7 @@ test.serial("random faults keep their quick restarts, also after shrinking", asy
 });
 
 test.serial(
-  "a backlog of 95 MB keeps 3.4% to 4.2% of reads stale, unless the throttle is off",
+  "a backlog of 95 MB keeps 3.4% to 4.2% of reads stale, unless the throttle is off [slow]",
   async (t) => {
     const measure = async (throttle: string, seeds: number[]) => {
       const runs = await run(
@@ -156,32 +156,38 @@ duration: 150s`,
   },
 );
 
-test.serial("after a partition of 5 s, 2.3% to 2.7% of reads at ONE are stale", async (t) => {
-  const runs = await run(
-    `systems: [cassandra:ONE]
+test.serial(
+  "after a partition of 5 s, 2.3% to 2.7% of reads at ONE are stale [slow]",
+  async (t) => {
+    const runs = await run(
+      `systems: [cassandra:ONE]
 settings: { clockError: 0s }
 workload: { rate: 100/s, writes: 50%, keys: 1000 }
 faults: [{ at: 2s, partition: [a, [b, c]], for: 5s }]
 duration: 40s`,
-    [1, 2, 3],
-  );
-  const stale = median(runs.map(({ get }) => get("staleReads")));
-  t.true(isNear(stale, 0.023, 0.027), `${stale}`);
-});
+      [1, 2, 3],
+    );
+    const stale = median(runs.map(({ get }) => get("staleReads")));
+    t.true(isNear(stale, 0.023, 0.027), `${stale}`);
+  },
+);
 
-test.serial("a killed coordinator leaves up to 10 s of its writes on one replica", async (t) => {
-  const runs = await run(
-    `systems: [cassandra:ONE]
+test.serial(
+  "a killed coordinator leaves up to 10 s of its writes on one replica [slow]",
+  async (t) => {
+    const runs = await run(
+      `systems: [cassandra:ONE]
 settings: { clockError: 0s }
 workload: { rate: 90/s, writes: 100%, keys: 1000000, valueBytes: 100 }
 faults: [{ at: 0s, partition: [a, [b, c]], for: 31s }, { at: 30s, kill: storage-a-1 }]
 duration: 31s`,
-    [1, 2, 3, 4, 5],
-  );
-  // The real cluster left 175 and 236. The phase of the flush decides the number.
-  const counts = runs.map(({ get }) => get("divergentKeysAtEnd"));
-  t.true(Math.min(...counts) > 0 && isNear(Math.max(...counts), 175, 300), `${counts}`);
-});
+      [1, 2, 3, 4, 5],
+    );
+    // The real cluster left 175 and 236. The phase of the flush decides the number.
+    const counts = runs.map(({ get }) => get("divergentKeysAtEnd"));
+    t.true(Math.min(...counts) > 0 && isNear(Math.max(...counts), 175, 300), `${counts}`);
+  },
+);
 
 /** storage-a-1 stops before its first flush of hints, which is due at 10 s. */
 const stoppedCoordinator = (stop: string, settings: string, check: string) => `systems: [cassandra]

@@ -34,22 +34,25 @@ const measurements = [
 ] as const;
 
 for (const [paxosVariant, name, trials] of measurements) {
-  test.serial(`in Paxos ${paxosVariant}, ${name} fail as often as on a real cluster`, async (t) => {
-    const { requests } = workloads[name];
-    const file = {
-      systems: [requests === "get" ? "cassandra:QUORUM+SERIAL" : "cassandra:QUORUM"],
-      settings: { clockError: "0s", paxosVariant },
-      workload: { ...workloads[name], retries: false },
-      faults: [{ at: "0s", "slow-link": "35ms", jitter: "1ms", between: [nodes, nodes] }],
-      duration: requests === "get" ? "400s" : "100s",
-    };
-    const { verdict, facts } = simulate(await parseScenario(JSON.stringify(file))).cases[0]!;
-    t.is(verdict, "holds");
-    const { total, served } = facts!.requests!;
-    // Each increment begins with a plain read.
-    const percent =
-      (100 * (total - served)) / (requests === increments.requests ? total / 2 : total);
-    t.log(`${percent.toFixed(1)}%`);
-    t.true(percent >= 0.75 * Math.min(...trials) && percent <= 1.25 * Math.max(...trials));
-  });
+  test.serial(
+    `in Paxos ${paxosVariant}, ${name} fail as often as on a real cluster [slow]`,
+    async (t) => {
+      const { requests } = workloads[name];
+      const file = {
+        systems: [requests === "get" ? "cassandra:QUORUM+SERIAL" : "cassandra:QUORUM"],
+        settings: { clockError: "0s", paxosVariant },
+        workload: { ...workloads[name], retries: false },
+        faults: [{ at: "0s", "slow-link": "35ms", jitter: "1ms", between: [nodes, nodes] }],
+        duration: requests === "get" ? "400s" : "100s",
+      };
+      const { verdict, facts } = simulate(await parseScenario(JSON.stringify(file))).cases[0]!;
+      t.is(verdict, "holds");
+      const { total, served } = facts!.requests!;
+      // Each increment begins with a plain read.
+      const percent =
+        (100 * (total - served)) / (requests === increments.requests ? total / 2 : total);
+      t.log(`${percent.toFixed(1)}%`);
+      t.true(percent >= 0.75 * Math.min(...trials) && percent <= 1.25 * Math.max(...trials));
+    },
+  );
 }

@@ -15,15 +15,15 @@ async function run(changes: Record<string, string>, text = file) {
   return formatHeadline(describeOutcome(result));
 }
 
-test("a run names the send buffer that kept the driver on a silent node", async (t) => {
+test("a run names the send buffer that kept the driver on a silent node [slow]", async (t) => {
   t.regex(await run({}), /32\.6\s% of requests failed \(a full send buffer .* is assumed/);
 });
 
-test("with the larger buffer of EC2, a heartbeat closes the connection", async (t) => {
+test("with the larger buffer of EC2, a heartbeat closes the connection [slow]", async (t) => {
   t.regex(await run({ sendBufferBytes: "479679" }), /^12\.7\s% of requests failed;/);
 });
 
-test("a full buffer is not the cause of timeouts that precede the blocked heartbeat", async (t) => {
+test("a full buffer is not the cause of timeouts that precede the blocked heartbeat [slow]", async (t) => {
   const text = `systems: [cassandra:LOCAL_QUORUM]
 workload: { rate: 150/s, writes: 90%, itemBytes: 4KB, keys: 5000 }
 faults: [{ at: 5s, crash: storage-b }]

@@ -44,7 +44,7 @@ for (const [situation, fault] of [
   ["1% packet loss", packetLoss({ share: 0.01, ...between(100, 3_900) })],
   ["a 200 ms partition", cut({ groups: [["a"], ["b", "c"]], ...between(1_100, 1_300) })],
 ] as const) {
-  test(`Dynamo only delays requests during ${situation}`, (t) => {
+  test(`Dynamo only delays requests during ${situation} [slow]`, (t) => {
     for (const machines of [1, 2]) {
       for (const seed of [1, 2, 3]) {
         const { slowest, ...outcome } = run(fault, machines, seed);

@@ -41,7 +41,7 @@ for (const [how, transport, extra] of [
   ["forwarded twice", "connections", []],
   ["duplicated", "datagrams", [duplication({ share: 0.5, ...between(0, 2_000) })]],
 ] as const) {
-  test(`a write that is ${how} is never both rejected and stored`, (t) => {
+  test(`a write that is ${how} is never both rejected and stored [check]`, (t) => {
     const result = runExplicit({
       system: dynamo({ ...quick, sloppyQuorum: false }),
       topology: { ...topology, transport },

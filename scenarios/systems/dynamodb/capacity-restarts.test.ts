@@ -29,7 +29,7 @@ const lowered: CapacityRun = {
 };
 const restarted = { ...lowered, faults: crashInEachZone("admission-*", 4_100) };
 
-test("a lowered table serves no more after its admission server restarts than without the restart", (t) => {
+test("a lowered table serves no more after its admission server restarts than without the restart [slow]", (t) => {
   const { written, broken } = runCapacityCase(restarted);
   t.deepEqual(broken, {});
   t.true(written <= runCapacityCase(lowered).written);
@@ -37,7 +37,7 @@ test("a lowered table serves no more after its admission server restarts than wi
   t.true(written >= 18 && written <= 20 + 10 * 4, `${written} writes`);
 });
 
-test("both upper bounds notice a server that returns to the initial capacity", (t) => {
+test("both upper bounds notice a server that returns to the initial capacity [slow]", (t) => {
   const options = { ...lowered.options, bugs: ["rates-of-the-beginning-after-a-restart"] } as const;
   t.deepEqual(Object.keys(runCapacityCase({ ...restarted, options }).broken).sort(), [
     "table-tokens-are-conserved",

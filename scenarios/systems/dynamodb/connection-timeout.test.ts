@@ -25,14 +25,14 @@ workload: { rate: 20/s, writes: 100%, keys: 100${workload} }
 faults: [{ at: 1s, ${fault}, for: 5s }]
 duration: 7s`;
 
-test("a JavaScript client frees its pool when Linux abandons the new connections", async (t) => {
+test("a JavaScript client frees its pool when Linux abandons the new connections [slow]", async (t) => {
   const { outage, abandoned } = await run(lostBalancer);
   t.true(outage > 125 && outage < 135, `${outage} s`);
   t.true(abandoned.length >= 45 && abandoned.length < 50, `${abandoned.length} attempts`);
   t.true((await run(lostBalancer, "0.6.0")).outage > 290);
 });
 
-test("Java abandons a new connection after 2 s, but keeps waiting on an open one", async (t) => {
+test("Java abandons a new connection after 2 s, but keeps waiting on an open one [slow]", async (t) => {
   const { operations, abandoned, result } = await run(
     withJava("crash: balancer-a"),
     "current",
@@ -45,12 +45,12 @@ test("Java abandons a new connection after 2 s, but keeps waiting on an open one
   t.is(result.verdict, "holds");
 });
 
-test("a batch has the connection timeout too", async (t) => {
+test("a batch has the connection timeout too [slow]", async (t) => {
   const { abandoned } = await run(withJava("crash: balancer-a", ", batch: 5"));
   t.true(abandoned.length > 10);
 });
 
-test("a hung server accepts connections, so they do not time out", async (t) => {
+test("a hung server accepts connections, so they do not time out [slow]", async (t) => {
   const { abandoned, outage } = await run(withJava("pause: balancer-a"));
   t.deepEqual(abandoned, []);
   t.true(outage > 2);

@@ -84,7 +84,7 @@ for (const [name, deployment] of Object.entries(deployments)) {
     }),
   };
   for (const [faultName, fault] of Object.entries(briefFaults)) {
-    test(`${name} serves every request within 1 s despite ${faultName}`, (t) => {
+    test(`${name} serves every request within 1 s despite ${faultName} [slow]`, (t) => {
       for (const [seed, perSecond] of [
         [1, 20],
         [2, 50],
@@ -98,7 +98,7 @@ for (const [name, deployment] of Object.entries(deployments)) {
     });
   }
 
-  test(`${name} leaves writes unanswered only if its leader is silent`, (t) => {
+  test(`${name} leaves writes unanswered only if its leader is silent [slow]`, (t) => {
     for (const create of [...processFaults, ...silentFaults]) {
       const fault = create({ machine: leader, ...outage });
       const { verdict, value, errors } = run(deployment, [fault]);
@@ -115,7 +115,7 @@ for (const [name, deployment] of Object.entries(deployments)) {
   });
 }
 
-test("a load balancer hides a dead router from clients, but not a silent one", (t) => {
+test("a load balancer hides a dead router from clients, but not a silent one [slow]", (t) => {
   const listErrors = (create: typeof kill | typeof crash | typeof pause | typeof restart) => [
     ...run(deployments["a fleet"], [create({ machine: "router-b-1", ...outage })]).errors,
   ];
@@ -123,7 +123,7 @@ test("a load balancer hides a dead router from clients, but not a silent one", (
   for (const create of silentFaults) t.true(listErrors(create).includes("time-out"));
 });
 
-test("a dead load balancer refuses its clients, and a silent one lets them time out", (t) => {
+test("a dead load balancer refuses its clients, and a silent one lets them time out [slow]", (t) => {
   const listErrors = (create: typeof kill | typeof crash) => [
     ...run(deployments["a fleet"], [create({ machine: "balancer-b", ...outage })]).errors,
   ];

@@ -44,7 +44,7 @@ const loads = [
 ] as const;
 
 for (const [rate, options, time, supply] of loads)
-  test(`a plan and a run agree with arithmetic: ${rate}/s, ${options}, ${time} ms`, (t) => {
+  test(`a plan and a run agree with arithmetic: ${rate}/s, ${options}, ${time} ms [check]`, (t) => {
     const changes = { consumerProcessingTime: `${time}ms` };
     const load = {
       rate: `${rate}/s`,
@@ -140,7 +140,7 @@ test("a partial response repeats no record before the failing one", (t) => {
   t.is(run([{ name: "a", kind: "aggregate", function: options }]).consumers[0]!.appliedTwice, 0);
 });
 
-test("an outage of the destination discards records only at a limit", (t) => {
+test("an outage of the destination discards records only at a limit [slow]", (t) => {
   const runDown = (options: object) =>
     run([{ name: "a", kind: "archive", function: { "fails-during": "1s..70s", ...options } }], {
       ...matches,
@@ -155,7 +155,7 @@ test("an outage of the destination discards records only at a limit", (t) => {
   }
 });
 
-test("three readers are throttled but all catch up, and a bus counts as one reader", (t) => {
+test("three readers are throttled but all catch up, and a bus counts as one reader [slow]", (t) => {
   const create = (via: string) =>
     ["a1", "a2", "a3"].map((name) => ({ name, kind: "archive", via }));
   const { verdict, metrics } = run(create("direct"), matches);
@@ -225,12 +225,12 @@ const copies = (routes: readonly string[], idempotent: boolean) =>
       ...matches,
     })) as never;
 
-test("an idempotent copy matches its table under random faults and routes", (t) => {
+test("an idempotent copy matches its table under random faults and routes [slow]", (t) => {
   const routes = ["direct", "kinesis", "eventbridge", "sns", "fifo"];
   t.notThrows(() => everyScenarioHolds(copies(routes, true), { runs: 30 }));
 });
 
-test("any copy matches its table behind a FIFO topic", (t) => {
+test("any copy matches its table behind a FIFO topic [slow]", (t) => {
   t.notThrows(() => everyScenarioHolds(copies(["fifo"], false), { runs: 20 }));
 });
 

@@ -22,18 +22,18 @@ function run(fault: object, gsiRejectsDelayedWrites: string) {
   return simulate(scenario, { seed: 1 });
 }
 
-test("a write that waited in a paused router does not bring a purged entry back", (t) => {
+test("a write that waited in a paused router does not bring a purged entry back [slow]", (t) => {
   t.regex(run({ pause: "router-a" }, "off").sentence, /the index has \d+ entries, expected 3/);
   t.is(run({ pause: "router-a" }, "on").verdict, "holds");
 });
 
-test("a GSI keeps up with a table leader whose clock is behind", (t) => {
+test("a GSI keeps up with a table leader whose clock is behind [slow]", (t) => {
   const { verdict, cases } = run({ "clock-offset": "leader", by: "-1min" }, "on");
   t.is(verdict, "holds");
   t.true(cases[0]!.metrics.indexLagMax! < 2e6);
 });
 
-test("the retries of a deposed leader do not bring a purged entry back", (t) => {
+test("the retries of a deposed leader do not bring a purged entry back [slow]", (t) => {
   const scenario = fuzzScenario("dynamodb", fuzzGenerators.get("dynamodb")!);
   const check = (gsiRejectsDelayedWrites: string) =>
     simulate(scenario, { seed: 9200828, settings: { gsiRejectsDelayedWrites } }).verdict;

@@ -27,7 +27,7 @@ const table = { name: "orders", capacity: { mode: "on-demand" }, partitions: 1 }
 const createSystem = (options: FleetOptions, ...invariants: readonly Invariant[]) =>
   underTest(fleet(options), { ...dynamodbChecks, invariants, recorders: () => [] }, dynamodbDriver);
 
-test("a late agreement to delegate a lease is no false alarm for the second leader", (t) => {
+test("a late agreement to delegate a lease is no false alarm for the second leader [slow]", (t) => {
   const options = {
     leaderLease: ms(240),
     leaseRenewalInterval: ms(30),
@@ -109,12 +109,12 @@ test("a replica that joins the child of a split is no false alarm for its stream
   t.is(findCheck(result, propagatedPositionsAreDurable.name)?.verdict, "holds");
 });
 
-test("a run may end while a coordinator releases a late prepare that a final read found", (t) => {
+test("a run may end while a coordinator releases a late prepare that a final read found [slow]", (t) => {
   const scenario = fuzzScenario("dynamodb", fuzzGenerators.get("dynamodb")!);
   t.is(simulate(scenario, { seed: 9200178 }).verdict, "holds");
 });
 
-test("a request that exceeds a split partition's whole allocation is not a burst", (t) => {
+test("a request that exceeds a split partition's whole allocation is not a burst [slow]", (t) => {
   const scenario = fuzzScenario("dynamodb", fuzzGenerators.get("dynamodb")!);
   const { properties } = simulate(scenario, { seed: 9100686 }).cases[0]!;
   t.is(properties.find(({ name }) => name === "bursts-have-room")!.verdict, "holds");

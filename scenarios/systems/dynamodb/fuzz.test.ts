@@ -10,12 +10,12 @@ function run(seed: number, changes: Record<string, string> = {}) {
 
 const seeds = (count: number): number[] => Array.from({ length: count }, (_, index) => index + 1);
 
-test("a generated run passes, and fails with an injected bug", (t) => {
+test("a generated run passes, and fails with an injected bug [slow]", (t) => {
   t.is(run(1).verdict, "holds");
   t.true(seeds(5).some((seed) => run(seed, { bug: "ack-before-quorum" }).verdict === "broken"));
 });
 
-test("40 generated runs pass", (t) => {
+test("40 generated runs pass [slow]", (t) => {
   t.deepEqual(
     seeds(40).filter((seed) => run(seed).verdict !== "holds"),
     [],
@@ -42,7 +42,7 @@ for (const [bug, check] of [
   ["read-ahead-of-the-old-lease", "quorum-reads-respect-leases"],
   ["witness-reports-stale-position", "linearizable"],
 ] as const) {
-  test(`${check} finds ${bug}`, (t) => {
+  test(`${check} finds ${bug} [slow]`, (t) => {
     const finds = (seed: number): boolean =>
       run(seed, { bug }).cases[0]!.properties.some(
         ({ name, verdict }) => name === check && verdict === "broken",
@@ -51,6 +51,6 @@ for (const [bug, check] of [
   });
 }
 
-test("a router that keeps its debt while admission control is unreachable passes", (t) => {
+test("a router that keeps its debt while admission control is unreachable passes [slow]", (t) => {
   t.is(run(1102).verdict, "holds");
 });

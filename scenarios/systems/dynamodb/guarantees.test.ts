@@ -36,7 +36,7 @@ test("a group that writes to all three disks recovers from a wiped leader", (t) 
   );
 });
 
-test("a group that never recovers is a failure", (t) => {
+test("a group that never recovers is a failure [slow]", (t) => {
   const { verdict, outcome } = run([wipeLeader], {
     writeQuorum: "3",
     recoveryRetryInterval: "30min",

@@ -23,7 +23,7 @@ duration: 80s
 expect: { metrics: { requestsServed: { min: 95% } } }`;
 
 // Against a mock that admits 10 writes per second, SDK 2.59.7 served 37%, and 2.57.8 served all.
-test("the current SDK serves about a third of a spike, and version 2.57 all of it", async (t) => {
+test("the current SDK serves about a third of a spike, and version 2.57 all of it [slow]", async (t) => {
   const [current, earlier] = [await run(spike("java")), await run(spike("java-2.57"))];
   t.true(current.served >= 0.3 && current.served <= 0.45, `${current.served}`);
   t.is(current.verdict, "broken");
@@ -38,7 +38,7 @@ workload: { rate: 20/s, writes: 100%, clients: 1 }
 faults: [{ at: 1s, pause: [balancer-a, balancer-b, balancer-c], for: 13s }]
 duration: 16s`;
 
-test("an attempt fails after 10 s without a connection, and is retried within the quota", async (t) => {
+test("an attempt fails after 10 s without a connection, and is retried within the quota [slow]", async (t) => {
   const { expired, operations, served, verdict } = await run(busyPool("sdk: java"), "check");
   t.true(expired.length > 40, `${expired.length} attempts`);
   for (const { outcome, invoked, completed } of expired)
@@ -49,7 +49,7 @@ test("an attempt fails after 10 s without a connection, and is retried within th
   t.is(verdict, "holds");
 });
 
-test("an SDK without that limit keeps waiting", async (t) => {
+test("an SDK without that limit keeps waiting [slow]", async (t) => {
   for (const text of [
     busyPool("sdk: java, connectionAcquisitionTimeout: 0s"),
     busyPool("sdk: javascript"),
@@ -57,7 +57,7 @@ test("an SDK without that limit keeps waiting", async (t) => {
     t.like(await run(text), { served: 1, expired: [] });
 });
 
-test("waiting for the adaptive rate limiter is not waiting for a connection", async (t) => {
+test("waiting for the adaptive rate limiter is not waiting for a connection [slow]", async (t) => {
   const { expired, operations } = await run(`client:
   { sdk: java, adaptiveRetryMode: on, connectionAcquisitionTimeout: 500ms }
 table: { wcu: 5, rcu: 5 }

@@ -66,7 +66,7 @@ for (const [name, deploy] of Object.entries(deployments)) {
   });
 }
 
-test("a group survives a zone outage after an earlier outage of another zone", (t) => {
+test("a group survives a zone outage after an earlier outage of another zone [slow]", (t) => {
   for (const seed of [1, 2, 3, 4]) {
     const faults = [
       zoneOutage({ zone: "a", from: seconds(2), until: seconds(20) }),

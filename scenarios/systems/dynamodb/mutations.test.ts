@@ -112,7 +112,7 @@ for (const [name, createScenario] of Object.entries({
 const readReason = (run: Parameters<typeof runExplicit>[0], check: string): string =>
   checkMutation(run, check, replica, ({ handle }) => handle());
 
-test("an early acknowledgment is found although the leader steps down in the same step", (t) => {
+test("an early acknowledgment is found although the leader steps down in the same step [slow]", (t) => {
   const reason = checkMutation(
     plain({ bugs: ["ack-before-quorum"] }),
     "acknowledged-is-durable",
@@ -367,7 +367,7 @@ test("a shard does not end before its rollover is on disk", (t) => {
   t.regex(check(true), /reported the end of shard/);
 });
 
-test("a stream that stalls although a majority of its servers is up is found", (t) => {
+test("a stream that stalls although a majority of its servers is up is found [slow]", (t) => {
   const faults = [crash({ machine: "streams-a", ...between(100, 16_000) })];
   const workload = createWorkload({ put: 1 }, { table: "orders" }, 5);
   const run = { ...streamed({ consumers: [] }), workload, faults, duration: seconds(16) };

@@ -9,7 +9,7 @@ for (const [subject, seed, check] of [
   ["a replica that lost its disk", 9300514, "groups-recover"],
   ["a request router", 9300852, "recovers-after-healing"],
 ] as const) {
-  test(`${subject} does not wait for a replica that has left its group`, (t) => {
+  test(`${subject} does not wait for a replica that has left its group [slow]`, (t) => {
     const scenario = fuzzScenario("dynamodb", fuzzGenerators.get("dynamodb")!);
     const run = (skipsRemovedReplicas: string) =>
       simulate(scenario, { seed, settings: { skipsRemovedReplicas } });

@@ -11,7 +11,7 @@ topology:
 workload: { rate: 40/s, writes: 100%, keys: 10000 }
 duration: 3s`;
 
-test("a strongly consistent write takes one round trip to the nearest other Region", async (t) => {
+test("a strongly consistent write takes one round trip to the nearest other Region [slow]", async (t) => {
   const scenario = await parseScenario(file);
   for (const seed of [1, 2, 3]) {
     const { result } = runScenario(scenario, { seed, mode: "fast", record: false }).recording;
@@ -20,7 +20,7 @@ test("a strongly consistent write takes one round trip to the nearest other Regi
   }
 });
 
-test("with clients in two Regions, the single leader is named as a cause of latency", async (t) => {
+test("with clients in two Regions, the single leader is named as a cause of latency [slow]", async (t) => {
   const findCause = async (text: string) => {
     const options = { seed: 1, mode: "fast", record: false } as const;
     return runScenario(await parseScenario(text), options).recording.result.cases[0]!.facts!

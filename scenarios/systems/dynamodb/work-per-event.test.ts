@@ -18,7 +18,7 @@ const allowForMix = (count: number): number => 2 * count + 2.5;
 const variants = ["throttling", "zone outage", "GSI and stream", "capacity change and drain"];
 
 for (const variant of variants) {
-  test(`no function does more work per event on 1,000 partitions than on 10: ${variant}`, async (t) => {
+  test(`no function does more work per event on 1,000 partitions than on 10: ${variant} [slow]`, async (t) => {
     const { stdout } = await promisify(execFile)(
       process.execPath,
       [...loaderArguments, program, variant, "10", "1000"],

@@ -21,11 +21,11 @@ import { fuzzer } from "../../releases/fuzzer-0.3.0.ts";
 import { mongodb } from "../mongodb.ts";
 import { drawMongodbRun } from "./fuzz.ts";
 
-test("generated MongoDB runs pass", (t) => {
+test("generated MongoDB runs pass [slow]", (t) => {
   t.is(findFirstFailure(drawMongodbRun, 4), undefined);
 });
 
-test("100 generated MongoDB runs pass", (t) => {
+test("100 generated MongoDB runs pass [slow]", (t) => {
   t.is(findFirstFailure(drawMongodbRun, 100), undefined);
 });
 
@@ -34,7 +34,7 @@ for (const bug of [
   "sessions-do-not-wait",
   "transactions-overwrite-what-is-newer",
 ]) {
-  test(`generated MongoDB runs find ${bug}`, (t) => {
+  test(`generated MongoDB runs find ${bug} [slow]`, (t) => {
     t.like(findFirstFailure(drawMongodbRun, 60, { bug }), { verdict: "broken" });
   });
 }
@@ -97,7 +97,7 @@ test("MongoDB recovery is required after one wipe, but not after all disks are w
   t.deepEqual(listFailures(run(["a", "b", "c"])), []);
 });
 
-test("a run waits for a member that is still shutting down", (t) => {
+test("a run waits for a member that is still shutting down [slow]", (t) => {
   const check = (shutdownTimeout: number) =>
     findCheck(
       runExplicit({
@@ -130,7 +130,7 @@ test("a member resyncs if the others have lost entries before its commit point",
   t.like(findCheck(result, "mongodb-members-converge"), { verdict: "holds" });
 });
 
-test("members that are still applying a migration have converged, even if the oplog is short", (t) => {
+test("members that are still applying a migration have converged, even if the oplog is short [slow]", (t) => {
   const { cases } = simulate(fuzzer.createScenario("mongodb", drawMongodbRun), { seed: 2672 });
   t.like(
     cases[0]!.properties.find(({ name }) => name === "mongodb-members-converge"),
@@ -138,7 +138,7 @@ test("members that are still applying a migration have converged, even if the op
   );
 });
 
-test("a deposed primary may apply a write that another shard has applied", (t) => {
+test("a deposed primary may apply a write that another shard has applied [slow]", (t) => {
   const options = { seed: 9217, changes: {}, mode: "fast", record: false } as const;
   const { result } = runScenario(fuzzer.createScenario("test", drawMongodbRun), options).recording;
   t.is(result.verdict, "holds", result.sentence);

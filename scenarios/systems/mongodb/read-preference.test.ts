@@ -51,7 +51,7 @@ for (const [fault, file, preference, real, min, max] of [
   ["no primary", noPrimary, "primary", "88 to 89", 80, 92],
   ["no primary", noPrimary, "primaryPreferred", "15 to 19", 12, 22],
 ] as const) {
-  test(`with ${fault}, ${preference} fails about the real ${real}% of requests`, async (t) => {
+  test(`with ${fault}, ${preference} fails about the real ${real}% of requests [slow]`, async (t) => {
     for (const seed of [1, 2, 3]) {
       const { percent, failures, verdict } = await measureFailures(preference, file, seed);
       t.true(percent >= min && percent <= max, `seed ${seed}: ${percent}%`);
@@ -143,7 +143,7 @@ for (const [name, keys, workload, settings, expected] of [
   });
 }
 
-test("a preference also applies to queries of an index", async (t) => {
+test("a preference also applies to queries of an index [slow]", async (t) => {
   const [run] = await runEachSystem(`
 systems: [mongodb]
 settings: { readPreference: secondary }

@@ -17,7 +17,7 @@ for (const [name, settings] of Object.entries({
   "with a checkpoint": { oplogEntries: 25 },
   "on secondaries": { readPreference: "secondary" },
 })) {
-  test(`after a full restart, majority reads wait for the commit point, ${name}`, async (t) => {
+  test(`after a full restart, majority reads wait for the commit point, ${name} [check]`, async (t) => {
     const { verdict, facts } = await restartAllMembers(settings);
     t.is(verdict, "holds");
     const withoutWait = await restartAllMembers({ ...settings, readsAwaitCommitPoint: false });

@@ -15,12 +15,12 @@ import {
 import { relational } from "../relational.ts";
 import { drawRelationalRun } from "./fuzz.ts";
 
-test("100 generated relational database runs pass", (t) => {
+test("100 generated relational database runs pass [slow]", (t) => {
   t.is(findFirstFailure(drawRelationalRun, 100), undefined);
 });
 
 for (const bug of ["reads-take-no-locks", "writes-over-changes", "half-a-commit-is-replayed"]) {
-  test(`generated relational database runs find ${bug}`, (t) => {
+  test(`generated relational database runs find ${bug} [check]`, (t) => {
     t.like(findFirstFailure(drawRelationalRun, 40, { bug }), { verdict: "broken" });
   });
 }

@@ -39,7 +39,7 @@ const loseEtcd = (at: string, length: string, servers = "storage-b-1, storage-c-
 const withoutLoss = { verdict: "holds", hasLostWrites: false };
 const withLoss = { verdict: "holds", hasLostWrites: true };
 
-test("a former primary yields to the members that it remembers, although they have lost etcd", async (t) => {
+test("a former primary yields to the members that it remembers, although they have lost etcd [slow]", async (t) => {
   const faults = ["at: 2s, isolate: storage-a-1, for: 110s", loseEtcd("70s", "90s")];
   const settings = 'synchronous_mode: "off"';
   for (const keys of [1_000, 100_000]) {
@@ -51,24 +51,24 @@ test("a former primary yields to the members that it remembers, although they ha
   t.like(await run(faults, "170s", { settings, version: "0.6.0" }), withLoss);
 });
 
-test("a restarted Patroni does not know the members whose keys have expired", async (t) => {
+test("a restarted Patroni does not know the members whose keys have expired [slow]", async (t) => {
   for (const fault of ["restart: storage-a-1", "crash: storage-a-1", "outage: a"])
     t.like(await run([`at: 2s, ${fault}, for: 68s`, loseEtcd("40s", "60s")], "110s"), withLoss);
 });
 
-test("Patroni remembers its members through a pause, and through a kill of its server", async (t) => {
+test("Patroni remembers its members through a pause, and through a kill of its server [slow]", async (t) => {
   const pause = ["at: 2s, pause: storage-a-1, for: 68s", loseEtcd("40s", "60s")];
   t.like(await run(pause, "110s"), withoutLoss);
   const kill = ["at: 2s, isolate: storage-a-1, for: 68s", "at: 65s, kill: storage-a-1, for: 1s"];
   t.like(await run([...kill, loseEtcd("40s", "60s")], "110s"), withoutLoss);
 });
 
-test("a restarted Patroni learns the members that etcd still lists", async (t) => {
+test("a restarted Patroni learns the members that etcd still lists [slow]", async (t) => {
   const faults = ["at: 2s, restart: storage-a-1, for: 43s", loseEtcd("40s", "60s")];
   t.like(await run(faults, "110s"), withoutLoss);
 });
 
-test("a candidate forgets a member whose key expired while there was a leader", async (t) => {
+test("a candidate forgets a member whose key expired while there was a leader [slow]", async (t) => {
   const failOver = (lossOfEtcd: string) => [
     loseEtcd(lossOfEtcd, "60s", "storage-c-1"),
     "at: 30s, partition: [storage-a-1, storage-b-1], for: 10s",
@@ -78,7 +78,7 @@ test("a candidate forgets a member whose key expired while there was a leader", 
   t.like(await run(failOver("35s"), "110s"), withoutLoss);
 });
 
-test("a healthy quorum owes no progress only while it yields to a remembered member", async (t) => {
+test("a healthy quorum owes no progress only while it yields to a remembered member [slow]", async (t) => {
   const checkProgress = async (fault: string) => {
     const faults = [`at: 2s, ${fault}: storage-a-1, for: 68s`, loseEtcd("40s", "400s")];
     return (await run(faults, "450s", { rate: 1, expected: progressCheck })).progress;
@@ -91,7 +91,7 @@ test("a healthy quorum owes no progress only while it yields to a remembered mem
   t.like(await checkProgress("restart"), { verdict: "holds" });
 });
 
-test("a busy primary that loses etcd sends the rest of its log, so that a standby takes over", async (t) => {
+test("a busy primary that loses etcd sends the rest of its log, so that a standby takes over [slow]", async (t) => {
   const settings =
     'synchronous_mode: "off", leaderLockTtl: 600ms, leaderLockRenewalInterval: 200ms, retryTimeout: 200ms';
   const faults = [
@@ -106,7 +106,7 @@ test("a busy primary that loses etcd sends the rest of its log, so that a standb
 });
 
 // The outage of real servers was 64.5 s.
-test("a primary that loses its synchronous standby waits until the connection times out", async (t) => {
+test("a primary that loses its synchronous standby waits until the connection times out [slow]", async (t) => {
   const faults = ["at: 10s, partition: [primary, standby], for: 90s"];
   const result = await run(faults, "110s", { settings: 'synchronous_mode: "on"' });
   t.like(result, withoutLoss);

@@ -19,7 +19,7 @@ async function runSeeds(count: number, text: string, mode = "off") {
 
 const twoSites = "topology: { dataCenters: { east: 1, west: 1 }, roundTrip: 20ms }";
 
-test("after a partition, a stale standby yields to the former primary", async (t) => {
+test("after a partition, a stale standby yields to the former primary [slow]", async (t) => {
   const file = `${twoSites}
     faults:
       - { at: 5s, partition: [east, west], until: 155s }
@@ -35,7 +35,7 @@ const crashBoth = (staleReturnsAt: string) => `${twoSites}
     duration: 115s`;
 
 // Real Patroni lost writes in one of three trials. The other two had outages of 42 and 43 s.
-test("two former primaries that return together race for the lock", async (t) => {
+test("two former primaries that return together race for the lock [slow]", async (t) => {
   const runs = await runSeeds(6, crashBoth("100s"));
   t.true(runs.some(({ lost }) => lost > 0) && runs.some(({ lost }) => lost === 0));
   for (const { verdict, lost, outage } of runs) {
@@ -44,7 +44,7 @@ test("two former primaries that return together race for the lock", async (t) =>
   }
 });
 
-test("in synchronous mode, a stale former primary loses the race even if it returns first", async (t) => {
+test("in synchronous mode, a stale former primary loses the race even if it returns first [slow]", async (t) => {
   for (const run of await runSeeds(2, crashBoth("95s"), "on"))
     t.like(run, { verdict: "holds", lost: 0 });
 });
@@ -59,7 +59,7 @@ test("a restarted standby takes an expired lock without waiting for another ttl"
 });
 
 // Real outages were 11.0, 12.7 and 15.8 s. The phase of the loop decides when the primary demotes.
-test("writes resume as soon as a paused etcd does, although all servers race at once", async (t) => {
+test("writes resume as soon as a paused etcd does, although all servers race at once [slow]", async (t) => {
   const file = `topology: { zones: { a: { clients: 0 }, b: { clients: 0 }, c: { clients: 1 } } }
     faults: [{ at: 10s, pause: [lock-a-1, lock-b-1], for: 30s }]
     duration: 55s`;
@@ -68,7 +68,7 @@ test("writes resume as soon as a paused etcd does, although all servers race at 
     t.true(outage > 9 - 6.7 && outage < 22, `${outage} s`);
 });
 
-test("the primary demotes itself only if a majority of etcd's disks stall", async (t) => {
+test("the primary demotes itself only if a majority of etcd's disks stall [slow]", async (t) => {
   const measureOutage = async (target: string, factor: number) => {
     const file = `faults: [{ at: 5s, slow-disk: ${target}, factor: ${factor}, for: 40s }]
     duration: 50s`;
@@ -82,7 +82,7 @@ test("the primary demotes itself only if a majority of etcd's disks stall", asyn
 const oneClient =
   "topology: { zones: { a: { clients: 1 }, b: { clients: 0 }, c: { clients: 0 } } }";
 
-test("a paused primary retakes a free lock without waiting for silent standbys", async (t) => {
+test("a paused primary retakes a free lock without waiting for silent standbys [slow]", async (t) => {
   const scenario = await parseScenario(`
     systems: [postgres]
     settings: { synchronous_mode: "off" }
@@ -102,7 +102,7 @@ test("a paused primary retakes a free lock without waiting for silent standbys",
   );
 });
 
-test("a paused primary does not retake the lock after a successor has lost it too", async (t) => {
+test("a paused primary does not retake the lock after a successor has lost it too [slow]", async (t) => {
   const file = `${oneClient}
     faults:
       - { at: 5s, pause: storage-a-1, until: 100s }
@@ -111,7 +111,7 @@ test("a paused primary does not retake the lock after a successor has lost it to
   for (const run of await runSeeds(3, file)) t.like(run, { verdict: "holds", lost: 0 });
 });
 
-test("connection resets do not multiply a candidate's requests for votes", async (t) => {
+test("connection resets do not multiply a candidate's requests for votes [slow]", async (t) => {
   const scenario = await parseScenario(`
     systems: postgres
     topology: { zones: { a: 2, b: 2, c: 1 } }
@@ -126,7 +126,7 @@ test("connection resets do not multiply a candidate's requests for votes", async
   t.is(simulate(released, options).events, options.maxEvents + 1);
 });
 
-test("an election with resets has the fingerprint that 0.7.0 stored only in a replay", async (t) => {
+test("an election with resets has the fingerprint that 0.7.0 stored only in a replay [slow]", async (t) => {
   const path = "../../../cli/test/released/0.7.0/election-with-resets.json";
   const stored = JSON.parse(readFileSync(new URL(path, import.meta.url), "utf8"));
   const scenario = await parseScenario(stored.inputs.text);

@@ -65,7 +65,7 @@ const expectations = [
 ] as const;
 
 for (const [settings, kind, target, min, max, failovers] of expectations) {
-  test(`with ${JSON.stringify(settings)}, ${kind}: ${target} stops writes for ${min} to ${max} s`, async (t) => {
+  test(`with ${JSON.stringify(settings)}, ${kind}: ${target} stops writes for ${min} to ${max} s [slow]`, async (t) => {
     for (const seed of [1, 2, 3]) {
       const faults = [{ at: "12s", [kind]: target, for: "60s" }];
       const result = await run({ settings, faults, duration: "90s" }, seed);
@@ -75,7 +75,7 @@ for (const [settings, kind, target, min, max, failovers] of expectations) {
   });
 }
 
-test("a fault on the standby hits the one that is synchronous at the time", async (t) => {
+test("a fault on the standby hits the one that is synchronous at the time [slow]", async (t) => {
   const faults = [
     { at: "1s", kill: "standby", for: "1s" },
     { at: "25s", pause: "standby", for: "5s" },
@@ -88,7 +88,7 @@ test("a fault on the standby hits the one that is synchronous at the time", asyn
   );
 });
 
-test("only a standby in the /sync key is promoted", async (t) => {
+test("only a standby in the /sync key is promoted [slow]", async (t) => {
   const crashPrimaryAt = (at: string, settings: object) => {
     const faults = [
       { at: "1s", crash: "storage-b-1", for: "110s" },
@@ -102,7 +102,7 @@ test("only a standby in the /sync key is promoted", async (t) => {
   }
 });
 
-test("a primary that continued alone is not replaced, so no commit is lost", async (t) => {
+test("a primary that continued alone is not replaced, so no commit is lost [slow]", async (t) => {
   const faults = [
     { at: "1s", crash: "standbys", for: "55s" },
     { at: "55s", crash: "storage-a-1", for: "50s" },
@@ -141,7 +141,7 @@ for (const [name, fault, rate] of [
   ["1% packet loss under load", { at: "5s", "packet-loss": "1%", for: "10s" }, "200/s"],
   ["a 200 ms partition", { at: "5100ms", isolate: "primary", for: "200ms" }, "50/s"],
 ] as const) {
-  test(`${name} only delays requests`, async (t) => {
+  test(`${name} only delays requests [slow]`, async (t) => {
     for (const [index, settings] of [{}, synchronous, asynchronous, quorum].entries()) {
       const duration = rate === "20/s" ? "40s" : "20s";
       const workload = { rate };
@@ -153,7 +153,7 @@ for (const [name, fault, rate] of [
   });
 }
 
-test("a partition that ends before the lock expires causes no failover", async (t) => {
+test("a partition that ends before the lock expires causes no failover [slow]", async (t) => {
   for (const length of [3, 8, 18]) {
     const faults = [{ at: "12s", isolate: "primary", for: `${length}s` }];
     const result = await run({ settings: asynchronous, faults, duration: "50s" });
@@ -164,7 +164,7 @@ test("a partition that ends before the lock expires causes no failover", async (
 
 const etcd = ["lock-a-1", "lock-b-1", "lock-c-1"];
 
-test("a primary that loses etcd is replaced about 10 s after it demotes itself", async (t) => {
+test("a primary that loses etcd is replaced about 10 s after it demotes itself [slow]", async (t) => {
   // Real servers took 9.1 and 10.2 s, which is ttl - loop_wait - retry_timeout.
   for (const at of ["21s", "24s", "27s", "30s"]) {
     const faults = [{ at, partition: ["primary", etcd], for: "45s" }];
@@ -174,7 +174,7 @@ test("a primary that loses etcd is replaced about 10 s after it demotes itself",
   }
 });
 
-test("a primary that still reaches one etcd member demotes itself up to 6.7 s later", async (t) => {
+test("a primary that still reaches one etcd member demotes itself up to 6.7 s later [slow]", async (t) => {
   const listOutages = async (others: readonly string[]) => {
     const faults = [{ at: "2s", partition: ["primary", others], for: "45s" }];
     const outages: number[] = [];
@@ -189,7 +189,7 @@ test("a primary that still reaches one etcd member demotes itself up to 6.7 s la
   t.deepEqual([...new Set(timeouts.map(Math.abs))].sort(), [0, 1, 2], `${inMinority}`);
 });
 
-test("a round trip to etcd above a third of retry_timeout demotes the primary", async (t) => {
+test("a round trip to etcd above a third of retry_timeout demotes the primary [slow]", async (t) => {
   const countFailovers = async (delay: string, settings = {}) => {
     const faults = [{ at: "20s", "slow-link": delay, between: ["primary", etcd], for: "80s" }];
     return (await run({ settings, faults, duration: "110s" })).failovers;

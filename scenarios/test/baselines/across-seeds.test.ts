@@ -35,7 +35,7 @@ function assertNear(t: ExecutionContext, found: number, computed: number, tolera
   t.true(Math.abs(found / computed - 1) <= tolerance, message);
 }
 
-test("six empty servers cause the computed share of missed reads, with and without read repair", (t) => {
+test("six empty servers cause the computed share of missed reads, with and without read repair [slow]", (t) => {
   const unrepaired = runSeeds(sixEmptyServers, "six empty servers", 16);
   const repaired = runSeeds(sixEmptyServers, "six empty servers, read repair", 16);
   // A key has 3 replicas among 27 servers, of which 6 are empty.
@@ -57,21 +57,21 @@ test("six empty servers cause the computed share of missed reads, with and witho
   assertNear(t, average(repaired, "staleReads") / stale, missedWithRepair / missed, 0.1);
 });
 
-test("static division gives a hot partition an eighth of the table's throughput", (t) => {
+test("static division gives a hot partition an eighth of the table's throughput [slow]", (t) => {
   const runs = runSeeds(raisingThroughput, "static division", 12);
   // The other seven partitions each receive one write per second.
   assertNear(t, average(runs, "raised.admittedPerSecond"), 600 / 8 + 7, 0.02);
   assertNear(t, average(runs, "lowered.admittedPerSecond"), 500 / 8 + 7, 0.02);
 });
 
-test("consistency level ONE returns stale reads of a hot key on each of 30 seeds", (t) => {
+test("consistency level ONE returns stale reads of a hot key on each of 30 seeds [slow]", (t) => {
   t.is(simulate(choosingALevel, { seed: 7 }).verdict, "holds");
   for (const { verdict, sentence } of runSeeds(choosingALevel, "ONE, hot key", 30)) {
     t.is(verdict, "holds", sentence);
   }
 });
 
-test("all-at-once completes a move and a drain even when faults fill most of the run", (t) => {
+test("all-at-once completes a move and a drain even when faults fill most of the run [slow]", (t) => {
   for (const seed of [486, 977]) {
     const { verdict, sentence } = simulate(allAtOnce, { seed });
     t.is(verdict, "holds", sentence);

@@ -16,7 +16,7 @@ const folder = new URL("../golden/expectations/", import.meta.url);
 const advice =
   "if intended, run `npm run golden scenarios/test/baselines/expectations` and give the seed and the reason in a separate commit";
 
-test("no scenario has lost or changed a stored expectation [golden]", async (t) => {
+test("no scenario has lost or changed a stored expectation [golden] [slow]", async (t) => {
   for (const name of scenarioNames) {
     const module: { default: Scenario } = await import(scenarioFiles.get(name)!.href);
     const current = [...new Set(listExpectations(module.default))].sort();

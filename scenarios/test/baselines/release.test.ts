@@ -38,7 +38,7 @@ const findUnversionedChanges = (released: Baseline, current: Baseline): readonly
         (name) => released.fingerprints[name] !== current.fingerprints[name],
       );
 
-test("changed fingerprints require a version above the last release", (t) => {
+test("changed fingerprints require a version above the last release [slow]", (t) => {
   const current = readGoldenBaseline();
   const released: Baseline = JSON.parse(read(releasePath));
   t.deepEqual(

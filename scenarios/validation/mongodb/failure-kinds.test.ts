@@ -56,7 +56,7 @@ for (const [kind, [minOutage, maxOutage], [minWait, maxWait]] of primaryFaults) 
 }
 
 // Real servers did so until 34.6 and 35.0 s after a pause of the primary.
-test("after a silent failover, writes complete only every 2 s until 35 s", async (t) => {
+test("after a silent failover, writes complete only every 2 s until 35 s [slow]", async (t) => {
   const { requests } = await runFile("{ at: 0s, crash: primary, for: 40s }", { duration: 40 });
   const times = requests
     .filter(({ kind, outcome }) => kind === "put" && outcome === "ok")
@@ -70,7 +70,7 @@ test("after a silent failover, writes complete only every 2 s until 35 s", async
   t.true(isBetween(stalls.at(-1)!.end, 33, 35.5), `${stalls.at(-1)!.end} s`);
 });
 
-test("a silent failover waits for the sync source, and sometimes for a second heartbeat", async (t) => {
+test("a silent failover waits for the sync source, and sometimes for a second heartbeat [slow]", async (t) => {
   const slowPhases = new Set<string>();
   for (let seed = 1; seed <= 12; seed += 1) {
     const fault = "{ at: 10s, isolate: primary, for: 60s }";
@@ -91,7 +91,7 @@ test("a silent failover waits for the sync source, and sometimes for a second he
 });
 
 for (const fault of ["packet-loss: 1%, for: 10s", "isolate: primary, for: 200ms"]) {
-  test(`${fault} only delays requests, by less than 1 s`, async (t) => {
+  test(`${fault} only delays requests, by less than 1 s [slow]`, async (t) => {
     for (const [seed, rate] of [20, 50, 500].entries()) {
       const run = await runFile(`{ at: 1100ms, ${fault} }`, { seed, rate, duration: 12 });
       t.deepEqual(run.summary, healthy);
@@ -112,7 +112,7 @@ test("a request that hangs beyond the end of the workload is still served", asyn
   t.true(run.maxLatency > 24);
 });
 
-test("a driver on the minority side fails requests once server selection times out", async (t) => {
+test("a driver on the minority side fails requests once server selection times out [slow]", async (t) => {
   const fault = "{ at: 3s, partition: [[a], [b, c]], for: 60s }";
   const { requests, summary } = await runFile(fault, { duration: 75 });
   t.is(summary.verdict, "holds");
@@ -128,7 +128,7 @@ for (const [entry, more] of [
   ["driver-b", ""],
   ["router-b", "settings: { shards: 1 }"],
 ]) {
-  test(`killing ${entry} fails its clients' requests at once, and pausing it delays them`, async (t) => {
+  test(`killing ${entry} fails its clients' requests at once, and pausing it delays them [check]`, async (t) => {
     const run = (kind: string) =>
       runFile(`{ at: 3s, ${kind}: ${entry}, for: 3s }`, { duration: 8, more });
     const [killed, paused] = [await run("kill"), await run("pause")];
@@ -138,7 +138,7 @@ for (const [entry, more] of [
   });
 }
 
-test("a router retries the requests that hang on a silent primary", async (t) => {
+test("a router retries the requests that hang on a silent primary [slow]", async (t) => {
   const more = "settings: { shards: 1 }";
   const run = await runFile("{ at: 3s, pause: storage-a-1, for: 45s }", { more });
   t.deepEqual(run.summary, { ...healthy, failovers: 1 });

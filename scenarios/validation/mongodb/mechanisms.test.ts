@@ -49,7 +49,7 @@ for (const [entry, shards] of [
   });
 }
 
-test("an oplog stream with data in flight waits for its backoff and the fetcher's timeout", async (t) => {
+test("an oplog stream with data in flight waits for its backoff and the fetcher's timeout [slow]", async (t) => {
   const partition = [["storage-a-1"], ["storage-b-1", "storage-c-1"]];
   const partitionAt = (at: string) => ({ at, partition, for: "4s" });
   // The first retransmission after the partition is the fifth, 6.2 s after the loss.
@@ -67,7 +67,7 @@ test("an idle oplog stream resumes with the retransmission of its keepalive", as
   t.true(outage > 7.5 && outage < 8.5, `${outage} s`);
 });
 
-test("a partial partition causes a failover only if it cuts off a chain", async (t) => {
+test("a partial partition causes a failover only if it cuts off a chain [slow]", async (t) => {
   const faults = [{ at: "10s", partition: ["storage-a-1", "storage-b-1"], for: "30s" }];
   const direct = await runFaults(faults);
   t.true(direct.failovers === 0 && direct.outage < 0.5, `${direct.outage} s`);
@@ -77,7 +77,7 @@ test("a partial partition causes a failover only if it cuts off a chain", async 
   t.true(isNear(chained.outage, 12.8) || isNear(chained.outage, 22.8), `${chained.outage} s`);
 });
 
-test("a chained secondary need not change its source in a failover", async (t) => {
+test("a chained secondary need not change its source in a failover [slow]", async (t) => {
   const direct = await runFaults(isolation, shortTimeout);
   const chained = await runFaults(isolation, { ...shortTimeout, startsChained: true });
   // Real outages: 19.0 s in a new replica set, and 7.5 to 7.8 s with a chain.
@@ -85,7 +85,7 @@ test("a chained secondary need not change its source in a failover", async (t) =
   t.true(isNear(chained.outage, 7.6), `${chained.outage} s`);
 });
 
-test("a chain outlasts the fault that formed it", async (t) => {
+test("a chain outlasts the fault that formed it [slow]", async (t) => {
   const faults = [
     { at: "1s", partition: ["storage-a-1", "storage-c-1"], for: "20s" },
     { at: "30s", partition: ["storage-a-1", "storage-b-1"], for: "15s" },
@@ -94,7 +94,7 @@ test("a chain outlasts the fault that formed it", async (t) => {
   t.like(await runFaults(faults, { chaining: false }), { verdict: "holds", failovers: 0 });
 });
 
-test("a primary does not hand over to a member in its step-down period", async (t) => {
+test("a primary does not hand over to a member in its step-down period [slow]", async (t) => {
   const run = await runFaults(["10s", "25s"].map((at) => ({ at, "step-down": "primary" })));
   t.like(run, { verdict: "holds", failovers: 2 });
   t.true(run.outage < 0.5, `${run.outage} s`);

@@ -21,7 +21,7 @@ const outageBounds = [
 ] as const;
 
 for (const [index, experiment] of experiments.entries()) {
-  test(`${experiment.name}: each increment is applied once`, (t) => {
+  test(`${experiment.name}: each increment is applied once [check]`, (t) => {
     const { outcome, result } = simulateExperiment(experiment, 7);
     const { sent, outage } = outcome;
     const hasNewPrimary = experiment.fault !== "pause-secondaries";

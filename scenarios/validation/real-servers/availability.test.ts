@@ -76,7 +76,7 @@ test("each recorded case has at least two trials", (t) => {
   );
 });
 
-test("the model misses only the known cases, and the manual has the current figures [golden real-servers]", async (t) => {
+test("the model misses only the known cases, and the manual has the current figures [golden real-servers] [slow]", async (t) => {
   t.timeout(1_800_000);
   const comparisons: Comparison[] = [];
   for (const row of rows) comparisons.push(await compareRow(row));

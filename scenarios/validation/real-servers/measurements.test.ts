@@ -71,7 +71,7 @@ function nameRow(row: Measurement): readonly string[] {
 }
 
 for (const row of rows) {
-  test(`${nameRow(row).join(", ")}: the model agrees with real servers`, async (t) => {
+  test(`${nameRow(row).join(", ")}: the model agrees with real servers [slow]`, async (t) => {
     t.true(row.trials.length >= 3);
     const model = await simulateRow(row);
     t.deepEqual(
@@ -87,7 +87,7 @@ async function formatRow(row: Measurement): Promise<string> {
   return `| ${cells.join(" | ")} |\n`;
 }
 
-test("docs/generated/failover.md has the current figures [golden real-servers]", async (t) => {
+test("docs/generated/failover.md has the current figures [golden real-servers] [slow]", async (t) => {
   const path = "docs/generated/failover.md";
   const text = readFileSync(path, "utf8");
   const table = /(\| Servers \| Fault \|.*\n\| ---.*\n)(\|.*\n)*/;

@@ -39,7 +39,7 @@ for (const exponent of [0, 0.274, 0.7624, 0.99, 1, 1.0000001, 1.2232]) {
   });
 }
 
-test("steep exponents give the hottest key its published fraction", (t) => {
+test("steep exponents give the hottest key its published fraction [slow]", (t) => {
   for (const [exponent, count] of [
     [1.7366, 1_000_000],
     [2.6774, 1_000_000],

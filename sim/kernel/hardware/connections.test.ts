@@ -224,7 +224,7 @@ function drawFaults(seed: number) {
   });
 }
 
-test("under random faults, each connection delivers a prefix, and a loss is always reported", (t) => {
+test("under random faults, each connection delivers a prefix, and a loss is always reported [slow]", (t) => {
   for (let seed = 1; seed <= 400; seed++) {
     // An epoch is the list of messages that a role sent between two starts or disconnects.
     const epochs: Record<string, { sent: number[]; reason?: string }[]> = { a: [], b: [] };

@@ -98,7 +98,7 @@ function sampleResponseTimes(there: Distribution, back: Distribution, k: number)
   return Float64Array.from({ length: 300_000 }, once).sort();
 }
 
-test("PBS: quorum latencies match the published values for LinkedIn's disks", (t) => {
+test("PBS: quorum latencies match the published values for LinkedIn's disks [slow]", (t) => {
   const published = [
     {
       name: "SSD, first of 3",

@@ -76,7 +76,7 @@ test("a sampler is monotonic over 10,000 adjacent inputs", (t) => {
   }
 });
 
-test("p99.9 and p99.99 of large samples are accurate to within 1%", (t) => {
+test("p99.9 and p99.99 of large samples are accurate to within 1% [slow]", (t) => {
   for (const distribution of [smooth.exponential, smooth.lognormal]) {
     const values = drawn(distribution, 4_000_000);
     for (const p of [0.5, 0.99, 0.999, 0.9999]) {

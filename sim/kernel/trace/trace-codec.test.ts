@@ -28,7 +28,7 @@ const traces = fc.array(record, { maxLength: 200 }).map((records) => {
   return trace;
 });
 
-test("a trace round-trips through its binary encoding", (t) => {
+test("a trace round-trips through its binary encoding [slow]", (t) => {
   const returns = fc.property(traces, (trace) => {
     const back = decodeTrace(encodeTrace(trace));
     return back.length === trace.length && findFirstDifference(trace, back) === undefined;

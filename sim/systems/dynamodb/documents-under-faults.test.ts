@@ -63,7 +63,7 @@ function createRequest(kind: number, item: number, number: number): object {
 }
 
 testProp(
-  "documents are changed one after the other, whatever fails, while their table is changed too",
+  "documents are changed one after the other, whatever fails, while their table is changed too [slow]",
   [
     fc.integer({ min: 1, max: 1_000_000 }),
     fc.array(fc.tuple(fc.nat(7), fc.nat(3), fc.nat(99)), { minLength: 250, maxLength: 300 }),

@@ -37,7 +37,7 @@ const rotated = <T>(things: readonly T[], by: number): readonly T[] => [
   ...things.slice(0, by),
 ];
 
-test("no term has two leaders under random machine and network faults", (t) => {
+test("no term has two leaders under random machine and network faults [slow]", (t) => {
   let elected = 0;
   for (let seed = 1; seed <= 100; seed += 1) {
     const { simulation, wins } = run(seconds(10), {

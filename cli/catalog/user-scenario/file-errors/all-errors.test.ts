@@ -66,7 +66,7 @@ function* damage(value: unknown): Generator<unknown> {
   }
 }
 
-test("a file with one invalid key or value has one error", async (t) => {
+test("a file with one invalid key or value has one error [slow]", async (t) => {
   const damaged = [everyKey, everyTableKey].flatMap((text) =>
     [...damage(parse(text))].map((each) => stringify(each)),
   );
@@ -81,7 +81,7 @@ test("a file with one invalid key or value has one error", async (t) => {
   t.deepEqual(several, []);
 });
 
-test("a misplaced setting gets the section that accepts it", async (t) => {
+test("a misplaced setting gets the section that accepts it [slow]", async (t) => {
   for (const [key, section] of [
     ["leaderLease", "settings"],
     ["timeout", "client"],

@@ -29,7 +29,7 @@ test("a small table has three replicas among spare nodes, and a description", as
   t.deepEqual(view.faults[0]!.places, ["storage-c-1", "storage-c"]);
 });
 
-test("the cluster follows a failover and the replacement of a replica", async (t) => {
+test("the cluster follows a failover and the replacement of a replica [slow]", async (t) => {
   const lines = "topology: {placement: fixed}\nfaults: [{at: 1s, crash: leader}]";
   const view = await run(createFile(lines, "12s"));
   t.deepEqual(findHolders(view, 1.5, "P1 leader"), []);
@@ -39,7 +39,7 @@ test("the cluster follows a failover and the replacement of a replica", async (t
   t.regex(view.html.faults, /storage-a-1 \(the leader\) crashed from 1\.0\ss to the end/);
 });
 
-test("an isolated leader of an idle partition stops counting as its leader", async (t) => {
+test("an isolated leader of an idle partition stops counting as its leader [slow]", async (t) => {
   const file = `systems: [dynamodb]\ntable: {}\nworkload: {rate: 1/s, keys: 1}\nduration: 8s\n`;
   const before = await run(file);
   for (const name of ["P1", "P2", "P3", "P4"]) {
@@ -55,7 +55,7 @@ test("an isolated leader of an idle partition stops counting as its leader", asy
   }
 });
 
-test("a split adds a partition on the nodes of its parent", async (t) => {
+test("a split adds a partition on the nodes of its parent [slow]", async (t) => {
   const view = await run(`systems: [dynamodb]
 table: {partitions: 1, wcu: 1000, rcu: 1}
 workload: {rate: 50/s, writes: 100%, keys: 1000, itemBytes: 19KB, items: 0}
@@ -85,7 +85,7 @@ test("a GSI appears when it is added, and every entry of the timeline is listed"
 });
 
 for (const key of ["topology", "table"]) {
-  test(`the reader accepts the target of each button of ${key}.regions`, async (t) => {
+  test(`the reader accepts the target of each button of ${key}.regions [slow]`, async (t) => {
     const file = createFile(`${key}: {regions: [us-east-1, eu-west-1]}`);
     const { html, nodes, lanes } = await run(file);
     t.is(nodes.length, 24);

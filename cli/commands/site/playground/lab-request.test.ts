@@ -138,7 +138,7 @@ test("the write levels are those that the database and its cluster have", async 
   t.deepEqual(counts, ["w:0", "w:1", "w:2", "w:3"]);
 });
 
-test("a file with cases runs without controls, and a new fault joins the first case's own", async (t) => {
+test("a file with cases runs without controls, and a new fault joins the first case's own [slow]", async (t) => {
   const cases = "cases: [{name: one, system: dynamo, faults: []}, {name: two, system: cassandra}]";
   const file = `workload: {rate: 2/s}\nduration: 2s\n${cases}\n`;
   t.deepEqual((await run({ file })).controls, {});
@@ -153,14 +153,14 @@ test("a file with cases runs without controls, and a new fault joins the first c
 const scenarios = new URL("../../../../scenarios/catalog/", import.meta.url);
 const readTopic = async (name: string) => (await readCatalogText({ scenarios }, name))!;
 
-test("a topic opens without its bounds, so another rate is no failure", async (t) => {
+test("a topic opens without its bounds, so another rate is no failure [slow]", async (t) => {
   const text = copyScenarioFile(await readTopic("hot-partition-throttling"));
   const { headline, html } = await run({ file: text.replace("rate: 40/s", "rate: 100/s") });
   t.regex(headline, /7\d(\.\d)?\s%.* throttled/);
   t.notRegex(html.result, /Unexpected failure/);
 });
 
-test("a click crashes a node of a topic, whose answer then no longer applies", async (t) => {
+test("a click crashes a node of a topic, whose answer then no longer applies [slow]", async (t) => {
   const edit = { kind: "add", action: "crash", target: "storage-a-1", at: 2_000_000 } as const;
   const file = copyScenarioFile(await readTopic("leader-election"));
   const { faults, headline, html } = await run({ file }, edit);
@@ -175,7 +175,7 @@ controls:
   rate: {set: workload.rate, values: [2/s, 1/s, 50000/s]}
 `;
 
-test("a control changes the run, and is removed with the fault that it sets", async (t) => {
+test("a control changes the run, and is removed with the fault that it sets [slow]", async (t) => {
   const state = { file: withControls, set: "down=4s&rate=1/s" };
   const { faults, replay, choices } = await run(state);
   t.is(faults[0]!.until, 5_000_000);
@@ -192,7 +192,7 @@ test("a control changes the run, and is removed with the fault that it sets", as
     await t.throwsAsync(run({ ...state, set }), { message });
 });
 
-test("the spread of seeds has the values of the controls", async (t) => {
+test("the spread of seeds has the values of the controls [slow]", async (t) => {
   const html = await runLabSeeds({ seed: "1", file: withControls, set: "rate=1/s" }, catalog);
   t.regex(html, /--set rate=1\/s/);
 });

@@ -154,7 +154,7 @@ function plainSetCall({ f, asked, answer, outcome }: StoredCall): SetCall | unde
 const rounds = 1_500;
 
 for (const [name, trial] of Object.entries(trials)) {
-  test(`the ${name} checker agrees with brute force on ${rounds} random histories`, (t) => {
+  test(`the ${name} checker agrees with brute force on ${rounds} random histories [slow]`, (t) => {
     const random = createStreams(20_260_101)(name);
     const count = { holds: 0, broken: 0, unknown: 0 };
     for (let round = 0; round < rounds; round += 1) {

@@ -43,7 +43,7 @@ function overloaded(bugs: readonly AdmissionBug[]): Stage {
   return stage;
 }
 
-test("an overloaded table stays within its capacity, even when the admission server restarts", (t) => {
+test("an overloaded table stays within its capacity, even when the admission server restarts [slow]", (t) => {
   const stage = overloaded([]);
   t.is(stage.wrong, undefined);
   t.true(stage.watcher.checked > 6_000);
@@ -51,7 +51,7 @@ test("an overloaded table stays within its capacity, even when the admission ser
 
 const tokenBugs = ["spent-tokens-given-back", "gac-ignores-other-routers"] as const;
 for (const bug of tokenBugs) {
-  test(`${bug} is caught by tokens-within-capacity`, (t) => {
+  test(`${bug} is caught by tokens-within-capacity [slow]`, (t) => {
     t.regex(
       overloaded([bug]).wrong ?? "",
       /^writes of t exceeded the limit of 100 units per second plus burst by \d+ units/,
@@ -59,7 +59,7 @@ for (const bug of tokenBugs) {
   });
 }
 
-test("bucket-full-after-restart is caught by tokens-within-capacity", (t) => {
+test("bucket-full-after-restart is caught by tokens-within-capacity [slow]", (t) => {
   const bugs = ["bucket-full-after-restart"] as const;
   const stage = stageOf(tablesWithinCapacity, table(0, 100), { burstSeconds: 60, bugs });
   load(stage, 100, [0, 20]);
@@ -101,7 +101,7 @@ test("eventually consistent reads have their own limit per replica", (t) => {
   t.true(admitted >= 5_995 && admitted <= 6_000, `${admitted} in 2 s: 2,000 at hand, 4,000 more`);
 });
 
-test("a partition throttles only at its limit", (t) => {
+test("a partition throttles only at its limit [slow]", (t) => {
   const stage = stageOf(throttledOnlyAtTheLimit, table(9_000, 3_000));
   t.is(reads(stage, 1_500, 1), 4_500);
   t.is(stage.watcher.checked, 0);

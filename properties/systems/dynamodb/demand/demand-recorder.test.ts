@@ -18,7 +18,7 @@ function record(...options: Parameters<typeof recordTableRun>) {
 const sumUnits = (attempts: readonly Operation[]): number =>
   sum(attempts.map(({ units = 0 }) => units));
 
-test("demand counts each request once, and consumption includes its retries", (t) => {
+test("demand counts each request once, and consumption includes its retries [slow]", (t) => {
   const { resources, attempts } = record(
     { capacity: { mode: "provisioned", read: 5, write: 30 } },
     { retries: true, valueBytes: 2_500 },
@@ -48,7 +48,7 @@ test("reads are counted in RCU, and a partition's limit is told from the table's
   t.is(hot!.limit?.[0], 10);
 });
 
-test("the limit follows UpdateTable", (t) => {
+test("the limit follows UpdateTable [slow]", (t) => {
   const { resources } = record(
     { capacity: { mode: "provisioned", read: 5, write: 10 } },
     {},
@@ -61,7 +61,7 @@ test("the limit follows UpdateTable", (t) => {
   t.deepEqual([limit[0], limit.at(-1)], [10, 80]);
 });
 
-test("a GSI's retried updates are not new demand, and its back pressure is named", (t) => {
+test("a GSI's retried updates are not new demand, and its back pressure is named [slow]", (t) => {
   const capacity = { mode: "provisioned", read: 5, write: 10 } as const;
   const { resources, attempts } = record(
     { indexes: [{ name: "by-status", key: "status", capacity, projection: "keys-only" }] },
@@ -81,12 +81,12 @@ test("a GSI's retried updates are not new demand, and its back pressure is named
   t.true(missing >= 0 && missing <= 5, `${missing}`);
 });
 
-test("there is no limit without admission control", (t) => {
+test("there is no limit without admission control [slow]", (t) => {
   const [resource] = record({}, {}, { admission: "none" }).resources;
   t.false("limit" in resource!.total || "limit" in resource!.busiest[0]!);
 });
 
-test("a split does not make one hot key look like two busy partitions", (t) => {
+test("a split does not make one hot key look like two busy partitions [slow]", (t) => {
   const cases = hotPartition.cases.filter(({ name }) => name === "one hot item");
   const options = { seed: 11, mode: "fast", record: true } as const;
   const { demand } = runScenario({ ...hotPartition, cases }, options).recording.cases[0]!;

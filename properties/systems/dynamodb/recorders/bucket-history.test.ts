@@ -28,7 +28,7 @@ function readAllBuckets(world: World, direction: Direction): Map<string, BucketS
   return samples;
 }
 
-test("gives the same samples as reading every bucket, in random runs with faults", (t) => {
+test("gives the same samples as reading every bucket, in random runs with faults [slow]", (t) => {
   const scenario = fuzzScenario("dynamodb", fuzzGenerators.get("dynamodb")!);
   let compared = 0;
   for (let seed = 1; seed <= 30; seed += 1) {

@@ -50,7 +50,7 @@ const overloaded = (admission: "gac" | "static" | "none") =>
 const least = (levels: readonly (readonly [at: number, units: number])[]): number =>
   Math.min(...levels.map(([, units]) => units));
 
-test("shows an overloaded partition running out of tokens, and its busiest key", (t) => {
+test("shows an overloaded partition running out of tokens, and its busiest key [slow]", (t) => {
   const buckets = overloaded("static")!.buckets;
   t.deepEqual(
     buckets.map(({ of, side }) => `${side}s of a ${of}`),
@@ -73,6 +73,6 @@ test("shows a table's tokens at the server that issues them to routers", (t) => 
   t.true(least(partition!.levels) > 500, "it could have served more than the table had");
 });
 
-test("records no tokens without admission control", (t) => {
+test("records no tokens without admission control [slow]", (t) => {
   t.is(overloaded("none"), undefined);
 });

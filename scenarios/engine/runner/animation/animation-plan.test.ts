@@ -7,7 +7,7 @@ import { runScenario } from "../../run.ts";
 import { prepare } from "../prepare/prepare.ts";
 import { planAnimation } from "./animation-plan.ts";
 
-test("an animation waits for a write to propagate only if writes do", (t) => {
+test("an animation waits for a write to propagate only if writes do [slow]", (t) => {
   const options = { seed: 7, changes: {}, mode: "fast", record: true } as const;
   const scenario = { ...indexLag, cases: indexLag.cases.slice(0, 1) };
   const { recording, traces } = runScenario(scenario, options);
@@ -24,7 +24,7 @@ test("an animation waits for a write to propagate only if writes do", (t) => {
   t.true(getWait(false) < ms(100));
 });
 
-test("the animation of a rejected request shows that request's item", (t) => {
+test("the animation of a rejected request shows that request's item [slow]", (t) => {
   const scenario = { ...hotPartition, cases: hotPartition.cases.slice(1, 2) };
   const options = { seed: 3, mode: "fast", record: true } as const;
   const { film, operations } = runScenario(scenario, options).recording.cases[0]!;

@@ -20,7 +20,7 @@ const listCaptions = ({ steps }: Animation): string =>
   steps.flatMap(({ events }) => events!.map(({ text }) => text)).join(" ");
 
 for (const system of ["dynamodb", "mongodb", "postgresql"]) {
-  test(`${system} commits a write after two replicas have flushed it, and then responds`, async (t) => {
+  test(`${system} commits a write after two replicas have flushed it, and then responds [check]`, async (t) => {
     const { film } = await record(
       `systems: [${system}]\nworkload: { rate: 5/s, writes: 100% }\nduration: 1s`,
       1,
@@ -49,7 +49,7 @@ test("a leaderless system shows acknowledgments, but no log", async (t) => {
   t.regex(listCaptions(film!), /sends the write.*acknowledges the write.*response/);
 });
 
-test("each of two outages has the animation of its own failover", async (t) => {
+test("each of two outages has the animation of its own failover [slow]", async (t) => {
   const { films } = await recordExample("leader-election");
   for (const [id, crash, ballot] of [
     ["outage-1", 10e6, 2],
@@ -65,7 +65,7 @@ test("each of two outages has the animation of its own failover", async (t) => {
   }
 });
 
-test("a delayed GSI update is followed past the isolated node", async (t) => {
+test("a delayed GSI update is followed past the isolated node [slow]", async (t) => {
   const { steps, roles, cuts } = (await recordExample("gsi-lag")).film!;
   const replicas = roles.filter(({ stores }) => stores === "GSI").map(({ role }) => role);
   const [isolated] = cuts[0]!.groups.find((group) => group.length === 1)!;
@@ -77,7 +77,7 @@ test("a delayed GSI update is followed past the isolated node", async (t) => {
   t.false(steps.some(({ text }) => text.includes("Region")));
 });
 
-test("a conflict shows the writes of both Regions, and the value that wins", async (t) => {
+test("a conflict shows the writes of both Regions, and the value that wins [slow]", async (t) => {
   const { film, operations } = await recordExample("isolated-region");
   const ids = film!.steps.flatMap(({ requests }) => requests);
   const [lost, kept] = operations.filter(({ request }) => ids.includes(request));
@@ -94,7 +94,7 @@ test("a conflict shows the writes of both Regions, and the value that wins", asy
   t.not(wrote(winner).item!.table, wrote(loser).item!.table);
 });
 
-test("a leader that ignores its lease responds after the lease has ended", async (t) => {
+test("a leader that ignores its lease responds after the lease has ended [slow]", async (t) => {
   const file = `systems: [dynamodb]
 workload: { rate: 100/s, writes: 50%, reads: strong, keys: 10 }
 faults: [{ at: 1s, isolate: leader-zone, for: 3s }]
@@ -115,7 +115,7 @@ duration: 6s`;
   t.regex(text, /responds although its lease ended/);
 });
 
-test("a write without a quorum says so, and shows no other client", async (t) => {
+test("a write without a quorum says so, and shows no other client [slow]", async (t) => {
   const file = `systems: [dynamodb]
 workload: { rate: 30/s, keys: 8 }
 faults: [{ at: 3s, kill: leader, for: 2s }, { at: 9s, pause: leader, for: 4s }, { at: 16s, crash: followers, for: 4s }]
@@ -128,7 +128,7 @@ duration: 25s`;
   );
 });
 
-test("a rollback is blamed only for the reads and the side that it affected", async (t) => {
+test("a rollback is blamed only for the reads and the side that it affected [slow]", async (t) => {
   const file = `systems: [mongodb:w:1+local]
 workload: { rate: 15/s, keys: 200 }
 faults: [{ at: 4s, isolate: leader-zone, for: 25s }]
@@ -158,7 +158,7 @@ duration: 40s`;
   );
 });
 
-test("a write that another Region's write replaces is never shown to arrive", async (t) => {
+test("a write that another Region's write replaces is never shown to arrive [slow]", async (t) => {
   const file = `systems: [dynamodb]
 table: { regions: [us-east-1, us-west-2, us-east-2], wcu: 400 }
 topology: { clientFailover: { afterFailures: 3, failBackAfter: 3s }, routers: 2, timerPhases: random, placement: random }

@@ -10,7 +10,7 @@ async function findTimeoutRow(lines: string) {
   return listFindingRows(result.cases[0]!).find(([name]) => name === "timeout")?.[1];
 }
 
-test("the output names the assumed timeout only if attempts reached it", async (t) => {
+test("the output names the assumed timeout only if attempts reached it [slow]", async (t) => {
   t.is(
     await findTimeoutRow(silentBalancer),
     "attempts timed out after an assumed 1\u00a0s; set client.sdk or client.timeout",

@@ -40,7 +40,7 @@ test("the lead of every catalog scenario names an existing picture and existing 
   }
 });
 
-test("a file's metric that needs a Region is reported in the file's own words", async (t) => {
+test("a file's metric that needs a Region is reported in the file's own words [slow]", async (t) => {
   const scenario = await parseScenario(`systems: [dynamodb]
 table: { regions: [us-east-1, eu-west-1] }
 workload: { rate: 5/s, writes: 100% }

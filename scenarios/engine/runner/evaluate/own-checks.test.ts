@@ -62,7 +62,7 @@ const badChecks: readonly (readonly [() => unknown, string])[] = [
 ];
 
 for (const [kind, define] of Object.entries(defineCheckOf))
-  test(`a ${kind} check must return a finding`, async (t) => {
+  test(`a ${kind} check must return a finding [check]`, async (t) => {
     t.is(
       (
         await run(
@@ -175,7 +175,7 @@ test("the released objects keep their fields, their JSON and both names", async 
   t.is(received!.writeAttemptsServed!.value, measures.writeOk!.value);
 });
 
-test("a count that the other case omits at 0 breaks a limit relative to it", async (t) => {
+test("a count that the other case omits at 0 breaks a limit relative to it [slow]", async (t) => {
   const compare = async (rate: number) => {
     const { cases } = await run(`systems: [dynamodb]
 table: { wcu: 10000 }

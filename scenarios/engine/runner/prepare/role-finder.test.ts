@@ -68,7 +68,7 @@ test("leader:KEY follows a failover", (t) => {
   t.is(second, `the leader of key-7 (${machine}) crashed`);
 });
 
-test("leader:KEY follows a split", (t) => {
+test("leader:KEY follows a split [slow]", (t) => {
   const load = { arrivals: poisson({ perSecond: 200 }), mix: createMix({ put: 1 }) };
   for (const key of ["key-0", "key-1", "key-2"]) {
     const source = onTable([{ at: "14s", crash: `leader:${key}` }], { partitions: 1 }, load);
@@ -91,7 +91,7 @@ test("leader:KEY follows a split", (t) => {
   }
 });
 
-test("a replica that has been replaced is not a follower", (t) => {
+test("a replica that has been replaced is not a follower [slow]", (t) => {
   const timeline = [
     { at: "1s", crash: "follower" },
     { at: "100s", pause: "followers", for: "1ms" },

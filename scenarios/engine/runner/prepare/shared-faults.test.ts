@@ -31,7 +31,7 @@ for (const [name, lines, intensity] of [
   ["a file with a table", [random, "table: { partitions: 4 }"]],
   ["--faults random", ["faults: [{ at: 9s, crash: leader, for: 5s }]"], 3],
 ] as const) {
-  test(`the systems of ${name} get the same random faults in any order`, async (t) => {
+  test(`the systems of ${name} get the same random faults in any order [check]`, async (t) => {
     const read = async (systems: string) => {
       const scenario = await parse(`systems: [${systems}]`, "duration: 90s", ...lines);
       return intensity ? underRandomFaults(scenario, intensity) : scenario;

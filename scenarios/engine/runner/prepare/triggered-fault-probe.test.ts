@@ -28,7 +28,7 @@ async function createRaftScenario(
 const assembleSeed = (scenario: Scenario, seed: number) =>
   prepare(scenario, { seed, changes: {} })[0]!.assembled;
 
-test("in the real run, triggered faults begin at a step or just after it", async (t) => {
+test("in the real run, triggered faults begin at a step or just after it [slow]", async (t) => {
   const scenario = await createRaftScenario(t, { kinds: ["crash", "cut", "pause", "reordering"] });
   for (const seed of [1, 2, 3, 4]) {
     const assembled = assembleSeed(scenario, seed);
@@ -46,7 +46,7 @@ test("in the real run, triggered faults begin at a step or just after it", async
   }
 });
 
-test("triggered faults keep to the allowed kinds, and heal before the workload ends", async (t) => {
+test("triggered faults keep to the allowed kinds, and heal before the workload ends [slow]", async (t) => {
   const scenario = await createRaftScenario(t, { kinds: ["restart", "cut"], tail: seconds(2) });
   const faults = [1, 2, 3, 4].flatMap((seed) => assembleSeed(scenario, seed).schedule);
   t.deepEqual(new Set(faults.map(({ kind }) => kind)), new Set(["restart", "cut"]));

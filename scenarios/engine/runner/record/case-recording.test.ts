@@ -61,7 +61,7 @@ const cases: readonly (readonly [string, Scenario, number, index?: number])[] = 
 ];
 
 for (const [title, scenario, seed, index] of cases) {
-  test(`one replay records all pictures: ${title}`, (t) => {
+  test(`one replay records all pictures: ${title} [check]`, (t) => {
     const { simulations, windows, film } = record(scenario, seed, index);
     t.is(simulations, 2);
     t.true(windows.every(({ messages }) => messages.length > 0));
@@ -69,7 +69,7 @@ for (const [title, scenario, seed, index] of cases) {
   });
 }
 
-test("a lost message is not confused with later ones that its connection also drops", (t) => {
+test("a lost message is not confused with later ones that its connection also drops [slow]", (t) => {
   const { steps } = record(leaderZoneOutage, 7).film!;
   const lost = steps.flatMap(({ messages, until }) =>
     messages.filter(({ fate }) => fate === "dropped").map(({ sentAt }) => sentAt <= until),

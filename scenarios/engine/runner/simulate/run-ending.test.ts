@@ -147,7 +147,7 @@ test("the final reads wait for recovery from the last fault, also in reruns and 
   t.true(lines.some((line) => line.includes("start-final-reads from")));
 });
 
-test("local-index-reads checks its queries and convergence", (t) => {
+test("local-index-reads checks its queries and convergence [slow]", (t) => {
   for (const { evidence, properties } of simulate(localIndexReads, { seed: 4242 }).cases.slice(
     0,
     3,

@@ -25,7 +25,7 @@ function checkValidation(changes: Record<string, string>): string | undefined {
     ?.verdict;
 }
 
-test("a read transaction that skips its second round is not validated", (t) => {
+test("a read transaction that skips its second round is not validated [slow]", (t) => {
   t.is(checkValidation({}), "holds");
   t.is(checkValidation({ bug: "reads-once" }), "broken");
 });

@@ -28,7 +28,7 @@ function run(table: Partial<DescribedTable>, rate: readonly [from: number, lengt
   return { value, verdict: recording.result.verdict, usage: first!.usage! };
 }
 
-test("an overloaded table scales up in steps and scales down when the load ends", (t) => {
+test("an overloaded table scales up in steps and scales down when the load ends [slow]", (t) => {
   const write = { least: 2, most: 25 };
   const capacity = { mode: "provisioned", read: 5, write: 2, scaling: { write } } as const;
   const { value, verdict, usage } = run({ capacity, start: "new" }, [
@@ -44,7 +44,7 @@ test("an overloaded table scales up in steps and scales down when the load ends"
   t.true(usage.capacity.write > 3 && usage.capacity.write < 12, `${usage.capacity.write} bought`);
 });
 
-test("a table that is switched to on-demand serves the requests that it throttled before", (t) => {
+test("a table that is switched to on-demand serves the requests that it throttled before [slow]", (t) => {
   const capacity = { mode: "provisioned", read: 5, write: 5 } as const;
   const updates = [{ at: seconds(40), onDemand: true }] as const;
   const before = run({ capacity }, [[20, 60]]).value("requestsServed")!;

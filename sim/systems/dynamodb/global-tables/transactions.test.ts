@@ -64,7 +64,7 @@ function run(us: Partial<Mix>, eu: Partial<Mix>, keys: number, seed = 1) {
   return { broken: broken.map(({ name, reason }) => `${name}: ${reason}`), operations };
 }
 
-test("two Regions that run transactions on the same items converge", (t) => {
+test("two Regions that run transactions on the same items converge [slow]", (t) => {
   const mix = { transactWrite: 0.5, put: 0.2, delete: 0.2, transactGet: 0.1 };
   for (const seed of [1, 2]) {
     const { broken, operations } = run(mix, mix, 10, seed);
@@ -76,7 +76,7 @@ test("two Regions that run transactions on the same items converge", (t) => {
   }
 });
 
-test("a transaction is atomic in its own Region, but another Region may see part of it", (t) => {
+test("a transaction is atomic in its own Region, but another Region may see part of it [slow]", (t) => {
   const reads = { transactGet: 1 };
   const both = { transactWrite: 0.5, transactGet: 0.5 };
   const { broken, operations } = run(both, reads, 2);

@@ -56,7 +56,7 @@ const createFillingScenario = (singlePartitionFastPath: boolean) =>
 
 for (const atOnce of [false, true]) {
   const way = atOnce ? "at once" : "by the ledger";
-  test(`a transaction that would overflow an item collection is canceled when run ${way}`, (t) => {
+  test(`a transaction that would overflow an item collection is canceled when run ${way} [check]`, (t) => {
     const { properties, measures } = simulate(createFillingScenario(atOnce)).cases[0]!;
     const judged = properties.find(({ name }) => name === "collections-within-limit");
     t.is(judged?.verdict, "holds", judged?.reason);

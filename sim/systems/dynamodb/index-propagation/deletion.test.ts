@@ -14,7 +14,7 @@ const leaving: IndexSpec = {
   capacity: { mode: "provisioned", read: 5, write: 5 },
 };
 
-test("a GSI deleted under load stops blocking writes, and the other indexes stay correct", (t) => {
+test("a GSI deleted under load stops blocking writes, and the other indexes stay correct [slow]", (t) => {
   const load = {
     mix: { put: 1 },
     keys: uniformKeys({ keys: 1_000 }),

@@ -119,7 +119,7 @@ function run(options: Options): { asked: number; done: number; mark: (name: stri
   return { asked, done, mark: (name) => simulation.marks.get(name) ?? 0 };
 }
 
-test("metadata load is one lookup per request with both cold and warm caches", (t) => {
+test("metadata load is one lookup per request with both cold and warm caches [slow]", (t) => {
   const [warm, cold] = [run({}), run({ cold: true })];
   t.is(warm.mark("metadata-lookup"), warm.mark("cache-hit"));
   t.is(cold.mark("metadata-lookup") - cold.mark("look-up-hedged"), warm.mark("metadata-lookup"));

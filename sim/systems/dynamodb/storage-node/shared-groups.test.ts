@@ -122,7 +122,7 @@ test("a leader's node that fails before its first heartbeat is reported", (t) =>
   t.is(sent(node.fire("beat", 4 * failureDetectionTimeout + 1), "leader-node-silent").length, 1);
 });
 
-test("a group that was rebuilt on empty nodes still detects a failed leader and heals", (t) => {
+test("a group that was rebuilt on empty nodes still detects a failed leader and heals [slow]", (t) => {
   const machines = ["storage-a-1", "storage-b-1", "storage-c-1", "leader"];
   for (const seed of [1, 2, 3]) {
     const { broken, measures } = runTrial({

@@ -100,7 +100,7 @@ test("no split is requested below the threshold or after too short a time above 
   t.deepEqual(sent(look(quiet, write(quiet, 780, 185, scattered)), "split-wanted"), []);
 });
 
-test("a split halves the traffic instead of the range", (t) => {
+test("a split halves the traffic instead of the range [slow]", (t) => {
   const state = node();
   const asked = look(
     state,
@@ -110,7 +110,7 @@ test("a split halves the traffic instead of the range", (t) => {
   t.true(at > "f7" && at < "f9", at);
 });
 
-test("a hot item is isolated by one split before it and one after it", (t) => {
+test("a hot item is isolated by one split before it and one after it [slow]", (t) => {
   const item = itemKey("hot");
   const asked = (range: KeyRange) => {
     const state = node({}, range);

@@ -44,7 +44,7 @@ const markedWhereRemoved = defineFinalCheck({
   },
 });
 
-test("a TTL deletion in one Region is replicated to the other as an ordinary delete", (t) => {
+test("a TTL deletion in one Region is replicated to the other as an ordinary delete [slow]", (t) => {
   const { result, cases } = runScenario(
     scenario({
       name: "expiring",

@@ -63,7 +63,7 @@ test("expired items are deleted even if the table is idle", (t) => {
   t.deepEqual(reasons(result), []);
 });
 
-test("TTL deletions do not fill the queue of a GSI sized for the table's writes", (t) => {
+test("TTL deletions do not fill the queue of a GSI sized for the table's writes [slow]", (t) => {
   const provisioned = { mode: "provisioned", read: 10 } as const;
   const result = simulate(
     expiring(60, 10, {

@@ -10,7 +10,7 @@ const createScenario = (transactionAttempts: number) =>
     judged: [transactionsSerializable],
   });
 
-test("transactions canceled by conflicts eventually succeed if they are retried", (t) => {
+test("transactions canceled by conflicts eventually succeed if they are retried [slow]", (t) => {
   const once = createScenario(1);
   t.true(once.measures.requestsServed!.value < 0.95);
   t.true(once.measures.refusedTransactionCanceled!.value > 5);

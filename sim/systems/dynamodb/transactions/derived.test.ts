@@ -3,7 +3,7 @@ import { indexesConverge } from "../../../../properties/systems/dynamodb/finals/
 import { uniformKeys } from "../../../client/workload/keys.ts";
 import { runTrial } from "../small-fleet.test-helper.ts";
 
-test("items put by a transaction appear in the index and the stream with their attributes", (t) => {
+test("items put by a transaction appear in the index and the stream with their attributes [slow]", (t) => {
   const { broken, verdicts } = runTrial({
     table: {
       stream: { view: "new-and-old-images" },

@@ -49,7 +49,7 @@ const relaxations = [
 ] as const;
 
 for (const [system, measure, left, mix] of relaxations) {
-  test(`${Object.keys(system)}: cancellations decrease and transactions stay serializable`, (t) => {
+  test(`${Object.keys(system)}: cancellations decrease and transactions stay serializable [slow]`, (t) => {
     const { broken, verdicts, measures } = runWith(system, mixes[mix]);
     t.deepEqual(broken, mix === "writersOnly" ? serializableButUnread : []);
     for (const each of ["transactions-are-atomic", "stamps-rise", "one-transaction-per-item"]) {
@@ -62,7 +62,7 @@ for (const [system, measure, left, mix] of relaxations) {
   });
 }
 
-test("all checks hold with every relaxation enabled", (t) => {
+test("all checks hold with every relaxation enabled [slow]", (t) => {
   const all = Object.assign({}, ...relaxations.map(([system]) => system)) as Partial<Config>;
   t.deepEqual(runWith(all, withReaders).broken, []);
   t.deepEqual(runWith(all, writersOnly).broken, serializableButUnread);

@@ -5,7 +5,7 @@ import test from "ava";
 import { installedPackage, root } from "./paths.js";
 
 for (const [script, title] of Object.entries({
-  package: "the README's commands, the example project and every released name work [check]",
+  package: "the README's commands, the example project and the import paths work [check]",
   "package-cache": "the library's code cache changes no result, and AVA prints a failure once",
   "package-pytest": "a boto3 project finds and replays a bug [needs pytest]",
   "package-maven": "a Maven project finds and replays a bug [needs mvn]",

@@ -1,6 +1,8 @@
 // Types for protocols and checks
 
 export type { OutageScope } from "../../properties/checks/histories/outage-at-most.ts";
+export type { Call as ModelCheckerCall } from "../../properties/checks/model-checker/calls.ts";
+export type { ClientMemory } from "../../properties/checks/model-checker/client-environment.ts";
 export type {
   AnimationChecks,
   LogView,

@@ -67,4 +67,3 @@ export type { DrawingLink, DrawingRole, DrawSource } from "../../sim/kernel/rand
 export type { RandomStream } from "../../sim/kernel/random/random.ts";
 export type { Scratch } from "../../sim/kernel/scratch.ts";
 export type { MembershipChange } from "../../sim/kernel/system.ts";
-export type { SchemaNames, SchemaValue } from "../compat/schema-value.ts";

@@ -1,8 +1,9 @@
 import test from "ava";
-import { measuresOf } from "../../api/compat/measures.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { at, ms } from "../../sim/kernel/time.ts";
 import { readSample } from "../checks/samples/read-sample.test-helper.ts";
+import type { Measures } from "../results/measure.ts";
+import { computeDynamodbMetrics } from "../systems/dynamodb/measures.ts";
 import {
   eventual,
   fromAttempts,
@@ -16,7 +17,7 @@ import {
   toValues,
   version,
 } from "./attempts.test-helper.ts";
-import { measureRun, type Observed } from "./measures.ts";
+import { computeRunMetrics, measureRun, type Observed } from "./measures.ts";
 import { quantile } from "./quantile.ts";
 import { like, testRule } from "./rule-table.test-helper.ts";
 
@@ -41,7 +42,14 @@ client-2  put k=3 if absent        37..38  fail
 client-2  put k=4                  39..40  fail
 audit     get k -> 1               90..91  ok`);
 
-const observed: Parameters<typeof measuresOf>[0] = {
+type DynamodbRun = Observed & Parameters<typeof computeDynamodbMetrics>[0];
+
+const measuresOf = (run: DynamodbRun): Measures => ({
+  ...computeRunMetrics(run),
+  ...computeDynamodbMetrics(run),
+});
+
+const observed: DynamodbRun = {
   history: {
     operations: history.operations.map((operation) => ({
       ...operation,
@@ -63,22 +71,22 @@ const throttle = {
 } as const;
 
 /** Values without their units. */
-const values = (measures: ReturnType<typeof measuresOf>): Record<string, number> =>
+const values = (measures: Measures): Record<string, number> =>
   Object.fromEntries(Object.entries(measures).map(([name, { value }]) => [name, value]));
 
 test("metrics describe the client history in ms and exclude final reads", (t) => {
   const measures = measuresOf(observed);
   t.like(values(measures), {
     longestOutage: 20,
-    outageBegins: 0.005,
+    longestOutageStart: 0.005,
     acknowledged: 2,
     lost: 1,
     elections: 2,
     electionsStarted: 0,
     writeAttempts: 5,
-    writeOk: 2,
-    writeRefused: 2,
-    writeUnknown: 1,
+    writeAttemptsServed: 2,
+    writeAttemptsRejected: 2,
+    writeAttemptsIndeterminate: 1,
     writeLatencyP50: 4,
     // Measured from the first attempt, which got no response, to the response to the second.
     writeLatencyMax: 29,
@@ -115,13 +123,13 @@ client-1  put k=2  50..65  fail`);
     requests: 3,
     requestsServed: 1 / 3,
     writesServed: 1 / 3,
-    requestsRefused: 1,
-    refusedTableReadKeyRangeThroughputExceeded: 1,
-    requestsUnanswered: 1,
-    unansweredTimeOut: 1,
+    requestsRejected: 1,
+    rejectedWithTableReadKeyRangeThroughputExceeded: 1,
+    requestsWithUnknownOutcome: 1,
+    failedWithTimeout: 1,
     writeLatencyMax: 4,
-    writeWaitServedOrNotP50: 4,
-    writeWaitServedOrNotMax: 60,
+    writeLatencyWithFailuresP50: 4,
+    writeLatencyWithFailuresMax: 60,
     writeAttemptLatencyMax: 4,
   });
 });

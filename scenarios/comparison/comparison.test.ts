@@ -1,19 +1,14 @@
 import test from "ava";
-import {
-  buildSharedWorld,
-  checkLinearizable,
-  findStaleReads,
-  findZonePartitions,
-} from "../../api/compat/comparison.ts";
+import { allRequestsLinearizable } from "../../properties/checks/histories/all-requests-linearizable.ts";
 import { countRepeatedIncrements } from "../../properties/history-analysis/repeated-increments.ts";
+import { listStaleReads } from "../../properties/history-analysis/staleness/stale-reads.ts";
 import {
   countDivergentKeys,
   findPartitionSide,
+  type NetworkPartition,
 } from "../../properties/metrics/client-partitions.ts";
 import { computeConfidenceInterval } from "../../properties/study/confidence-interval.ts";
 import type { Operation } from "../../sim/client/history.ts";
-import { crash } from "../../sim/faults/crash.ts";
-import { cut } from "../../sim/faults/cut.ts";
 import { seconds } from "../../sim/kernel/time.ts";
 import leaderCrash from "../catalog/generated/leader-crash.generated.ts";
 import moneyMovesOnce from "../catalog/generated/money-moves-once.generated.ts";
@@ -21,29 +16,36 @@ import { parseConsistencyLevel } from "../systems/registry/consistency-level.ts"
 import { listedSystems } from "../systems/registry/databases.ts";
 import { explainNotComparable } from "./comparable.ts";
 import { compare } from "./compare.ts";
+import { explainLinearizability } from "./counterexample.ts";
+import { prepareSharedSetup, recordSharedRequests } from "./shared-world.ts";
 
-const zones = ["a", "b", "c"].map((name) => ({ name, machines: 2 }));
-const apart = findZonePartitions(
-  [cut({ groups: [["a"], ["b", "c"]], from: seconds(1), until: seconds(3) })],
-  zones,
-);
+const apart: NetworkPartition[] = [
+  {
+    from: seconds(1),
+    until: seconds(3),
+    groupOf: new Map([
+      ["a", 0],
+      ["b", 1],
+      ["c", 1],
+    ]),
+    majority: 1,
+  },
+];
 
-test("the side with more than half of the machines is the majority", (t) => {
+test("a place is on the majority or minority side only if a majority exists", (t) => {
   t.is(findPartitionSide(apart[0]!, "a"), "minority");
   t.is(findPartitionSide(apart[0]!, "c"), "majority");
-  const [even] = findZonePartitions(
-    [cut({ groups: [["a"], ["b"]], from: seconds(1), until: seconds(3) })],
-    [
-      { name: "a", machines: 1 },
-      { name: "b", machines: 1 },
-    ],
-  );
-  t.is(findPartitionSide(even!, "a"), undefined);
-  t.deepEqual(
-    findZonePartitions([crash({ machine: "x", from: seconds(1), until: seconds(2) })], zones),
-    [],
-  );
+  t.is(findPartitionSide({ ...apart[0]!, majority: undefined }, "a"), undefined);
 });
+
+function checkLinearizable(
+  operations: readonly Operation[],
+  stale: readonly Operation[],
+  hidesCounterValues = false,
+) {
+  const finding = allRequestsLinearizable(hidesCounterValues).check({ operations });
+  return explainLinearizability(operations, finding, stale);
+}
 
 let requests = 0;
 const operation = (
@@ -86,9 +88,8 @@ test("a key is divergent if both sides of a partition acknowledged writes to it"
 test("the counterexample shows the write that was read, the later write, and the read", (t) => {
   const [old, write] = [operation("in-a", "put", 1, [0, 1]), operation("in-a", "put", 2, [2, 3])];
   const read = operation("in-b", "get", 1, [4, 5]);
-  const stale = findStaleReads([old, write, read]);
-  t.deepEqual(stale, [read]);
-  const { verdict, operations } = checkLinearizable([old, write, read], stale);
+  t.deepEqual(listStaleReads({ operations: [old, write, read] }), [read.request]);
+  const { verdict, operations } = checkLinearizable([old, write, read], [read]);
   t.is(verdict, "broken");
   t.deepEqual(
     operations.map(({ request }) => request),
@@ -132,7 +133,7 @@ test("faults are applied to the equivalent machines of the other system [slow]",
 });
 
 test("a multi-step transfer is recorded as one request [slow]", (t) => {
-  const { operations } = buildSharedWorld(moneyMovesOnce, 1).script;
+  const { operations } = recordSharedRequests(prepareSharedSetup(moneyMovesOnce, 1), 1);
   const transfers = operations.filter(({ call }) => "move" in call && call.move !== undefined);
   t.true(transfers.length > 100);
   for (const { call } of transfers) t.like(call, { kind: "get", move: { side: "debit" } });

@@ -1,14 +1,11 @@
 import test from "ava";
-import { configureCassandra, dynamodbSettings } from "../../api/compat/settings.ts";
 import {
   getSettingValues,
   type SystemUnderTest,
 } from "../../properties/contracts/system-checks.ts";
 import { getClientSettingDefinitions } from "../../sim/client/sdk.ts";
 import { ms, seconds } from "../../sim/kernel/time.ts";
-import { registerSettings } from "../../sim/parts/consensus/register.test-helper.ts";
-import { getSettings, type ReleasedConsensusSettings } from "../../sim/parts/consensus/settings.ts";
-import { listAliases, toReleasedKeys } from "../../sim/parts/settings/resolve-aliases.ts";
+import { listAliases } from "../../sim/parts/settings/resolve-aliases.ts";
 import { hasName, type Settings, type StandardSetting } from "../../sim/parts/settings/setting.ts";
 import { settings as cassandraTable } from "../../sim/systems/cassandra/settings.ts";
 import { settings as dnsTable } from "../../sim/systems/dns-2025/settings.ts";
@@ -190,14 +187,4 @@ test("the configuration hash does not change with the name of a setting", (t) =>
   const hash = (source: Scenario, changes: Record<string, string>) =>
     computeConfigHash(source, prepare(source, { seed: 1, changes }));
   t.is(hash(leaderCrash, { preVote: "off", "client.maxBackoff": "1s" }), "9d1d60e7fc20ba00");
-});
-
-test("released imports still have the old keys", (t) => {
-  const config = configureCassandra({ copies: 5, zonesAre: "data-centres" });
-  t.like(config, { copies: 5, replicationFactor: 5, zonesAre: "data-centres" });
-  t.is(dynamodbSettings.heartbeat.default, ms(250));
-  const released = toReleasedKeys("dynamodb", { ...registerSettings }) as unknown;
-  const setup = { config: released as ReleasedConsensusSettings };
-  t.is(setup.config.askPeersBeforeStanding, true);
-  t.deepEqual(getSettings({ setup }), registerSettings);
 });

@@ -48,7 +48,7 @@ async function load(
     return { scenario: (await import(scenarioFiles.get(name)!.href)).default, run: runScenario };
   const dist = `${pathToFileURL(packageFolder)}/dist`;
   return {
-    scenario: (await import(`${dist}/stubs/scenarios/${name}.js`)).default,
+    scenario: (await import(`${dist}/stubs/${name}.js`)).default,
     run: (await import(`${dist}/api/index.js`)).runScenario,
   };
 }

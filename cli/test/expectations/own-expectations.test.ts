@@ -53,10 +53,6 @@ for (const [place, [code, systems]] of Object.entries({
     "dynamodb,postgres",
   ],
   "a database with a column per level": [lostWrites, "mongodb"],
-  "a module with an import path of 0.2.0": [
-    `import { holds } from "quorate/scenarios/scenario";\n${formatModule(`{ system: q.dynamodb(), expect: [holds(${failingCheck})] }`)}`,
-    "dynamodb",
-  ],
 }))
   test(`compare fails the check of ${place} in its own column only [check]`, async (t) => {
     const { type } = createProject(t, { "a.mjs": code! });

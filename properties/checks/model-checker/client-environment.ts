@@ -11,7 +11,7 @@ import { type Call, createCalls, serializeCalls } from "./calls.ts";
 import { createInterner } from "./interner.ts";
 import { listNextRequests, updateCalls } from "./two-clients.ts";
 
-interface ClientMemory {
+export interface ClientMemory {
   readonly calls: readonly Call[];
 }
 

@@ -1,13 +1,13 @@
 /** Checks that the results of a scenario file mean what they say. */
 
 import test from "ava";
-import { measureTradeOffs } from "../../../api/compat/comparison.ts";
 import { getSettingValues } from "../../../properties/contracts/system-checks.ts";
 import { describeEvents } from "../../../reports/comparison/column-text.ts";
 import { formatSystemMetric } from "../../../reports/comparison/metric-text.ts";
 import { compare } from "../../comparison/compare.ts";
 import { loadContenders } from "../../comparison/contenders.ts";
 import { portScenario } from "../../comparison/port-scenario.ts";
+import { planTradeOffs } from "../../comparison/trade-offs.ts";
 import { runScenario } from "../../engine/run.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 import { parseScenario } from "../scenario-file.ts";
@@ -58,7 +58,10 @@ test("a comparison gives the reason for an unknown, and counts for a small sampl
 test("the partition run of PACELC keeps a low rate [slow]", async (t) => {
   const file = await parseScenario("systems: dynamodb\nworkload: {rate: 10/s}\nduration: 3s");
   const contenders = await loadContenders(file, undefined);
-  const { requestsInCut = 0, cut } = measureTradeOffs(file, contenders, { seed: 1 });
+  const { count, run, finish } = planTradeOffs(file, contenders, { seed: 1 });
+  const { requestsInCut = 0, cut } = finish(
+    Array.from({ length: count }, (_, index) => run(index)),
+  );
   const rate = requestsInCut / ((cut.until + cut.from) / 1e6);
   t.true(rate > 8.5 && rate < 11.5, `${rate} per second`);
 });

@@ -1,9 +1,6 @@
 import test from "ava";
-import { readAcknowledged, type WrittenRow } from "../../../api/compat/cassandra-writes.ts";
-import type { Invariant } from "../../../properties/contracts/property.ts";
-import { type SystemUnderTest, underTest } from "../../../properties/contracts/system-checks.ts";
+import type { SystemUnderTest } from "../../../properties/contracts/system-checks.ts";
 import { cassandraReplicasConverge } from "../../../properties/systems/cassandra/finals/cassandra-replicas-converge.ts";
-import { cassandraWritesMeetConsistencyLevel } from "../../../properties/systems/cassandra/invariants/cassandra-writes-meet-consistency-level.ts";
 import {
   computeQuorum,
   countOverlap,
@@ -116,23 +113,6 @@ test("a convergence failure names the machines", (t) => {
     findCheck(result, "cassandra-replicas-converge")!.reason,
     /on storage-.* but .* on storage-/,
   );
-});
-
-test("a custom invariant can read the acknowledged writes", (t) => {
-  const written: WrittenRow[] = [];
-  const collector: Invariant = {
-    ...cassandraWritesMeetConsistencyLevel,
-    watch(world) {
-      const read = readAcknowledged(world);
-      return { checked: 1, after: (step) => void written.push(...[read(step) ?? []].flat()) };
-    },
-  };
-  const result = runExplicit({
-    system: underTest(cassandra(), { invariants: [collector] }),
-    workload: createWorkload({ put: 1 }),
-  });
-  t.is(written.length, result.measures.acknowledged!.value);
-  t.true(written.every(({ level, row }) => level === "QUORUM" && row.cells.length === 1));
 });
 
 test("both overlap rules agree within one data center", (t) => {

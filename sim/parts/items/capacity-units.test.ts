@@ -1,10 +1,5 @@
 import test from "ava";
 import {
-  batchReadUnits,
-  batchWriteUnits,
-  fetchingQueryUnits,
-} from "../../../api/compat/dynamodb.ts";
-import {
   conditionCheckUnits,
   deleteUnits,
   expiryUnits,
@@ -38,9 +33,6 @@ const cases: readonly Case[] = [
   ["an eventual read of 4 KB and a byte", readUnits(4 * kb + 1, "eventual"), 1, guide],
   ["an eventual read of 9 KB", readUnits(9 * kb, "eventual"), 1.5, guide],
   ["an eventual read of nothing", readUnits(0, "eventual"), 0.5, guide],
-  ["a strong batch of 1.5 KB and 6.5 KB", batchReadUnits([1_536, 6_656], "strong"), 3, guide],
-  ["an eventual batch of two small items", batchReadUnits([10, 10], "eventual"), 1, guide],
-  ["a batch of no keys", batchReadUnits([], "strong"), 0, guide],
   ["a strong query of 40.8 KB", queryUnits([41_779], "strong"), 11, guide],
   ["an eventual query of 500 items of 60 bytes", queryUnits([30_000], "eventual"), 4, guide],
   ["a query that finds nothing", queryUnits([0], "eventual"), 0.5, calculator],
@@ -48,8 +40,6 @@ const cases: readonly Case[] = [
   ["a scan of four empty partitions", queryUnits([0, 0, 0, 0], "strong"), 4, ours],
   ["a scan of 5 KB beside two empty ones", queryUnits([5 * kb, 0, 0], "eventual"), 1.5, ours],
   ["a scan of 5 KB in each of four", queryUnits(Array(4).fill(5 * kb), "strong"), 5, guide],
-  ["two entries that fetch two items", fetchingQueryUnits([200], [5_000, 1], "strong"), 4, indexes],
-  ["fetching eventually", fetchingQueryUnits([200], [5_000, 1], "eventual"), 2, indexes],
   ["a transactional read of 4 KB", transactReadUnits(4 * kb), 2, guide],
   ["a transactional read of 4 KB and a byte", transactReadUnits(4 * kb + 1), 4, guide],
   ["a transactional read of nothing", transactReadUnits(0), 2, measured],
@@ -62,15 +52,6 @@ const cases: readonly Case[] = [
   ["an update of one attribute of 3.5 KB", writeUnits(3_584, 3_584), 4, guide],
   ["a delete of 2.5 KB", deleteUnits(2_560), 3, guide],
   ["a delete of what is not there", deleteUnits(0), 1, measured],
-  [
-    "a batch of a put and a delete",
-    batchWriteUnits([
-      { before: 0, after: 513 },
-      { before: 1_600, after: 0 },
-    ]),
-    3,
-    guide,
-  ],
   ["a transactional write of 1 KB", transactWriteUnits(0, kb), 2, guide],
   ["a transactional write that shrinks", transactWriteUnits(2_049, 10), 6, measured],
   ["a transactional delete of nothing", transactWriteUnits(0, 0), 2, measured],

@@ -1,6 +1,5 @@
 import { fc, testProp } from "@fast-check/ava";
 import test from "ava";
-import { describeDistribution } from "../../../api/compat/dynamodb.ts";
 import {
   constant,
   type Distribution,
@@ -21,59 +20,29 @@ const rare = mixture([
   { weight: 0.1, of: exponential({ mean: ms(5) }) },
 ]);
 
-const examples: readonly {
-  text: string;
-  value: Distribution;
-  words: string;
-}[] = [
-  { text: "100us", value: constant(us(100)), words: "always 100us" },
-  { text: "0s", value: constant(us(0)), words: "always 0s" },
-  { text: "100us/800us", value: network, words: "lognormal, median 100us, p99 800us" },
-  {
-    text: "uniform 1ms..2ms",
-    value: uniform({ min: ms(1), max: ms(2) }),
-    words: "uniform, 1ms to 2ms",
-  },
-  {
-    text: "exponential 5ms",
-    value: exponential({ mean: ms(5) }),
-    words: "exponential, mean 5ms",
-  },
-  {
-    text: "pareto 235us shape 10",
-    value: pareto({ scale: us(235), shape: 10 }),
-    words: "Pareto, min 235us, shape 10",
-  },
-  {
-    text: "measured 1ms 2ms 9ms",
-    value: empirical([ms(1), ms(2), ms(9)]),
-    words: "measured, 1ms to 9ms, median 2ms",
-  },
-  {
-    text: "75ms + 100us/800us",
-    value: shifted({ by: ms(75), of: network }),
-    words: "75ms plus (lognormal, median 100us, p99 800us)",
-  },
-  {
-    text: "0.9 of 1ms | 0.1 of exponential 5ms",
-    value: rare,
-    words: "90 % (always 1ms), 10 % (exponential, mean 5ms)",
-  },
+const examples: readonly { text: string; value: Distribution }[] = [
+  { text: "100us", value: constant(us(100)) },
+  { text: "0s", value: constant(us(0)) },
+  { text: "100us/800us", value: network },
+  { text: "uniform 1ms..2ms", value: uniform({ min: ms(1), max: ms(2) }) },
+  { text: "exponential 5ms", value: exponential({ mean: ms(5) }) },
+  { text: "pareto 235us shape 10", value: pareto({ scale: us(235), shape: 10 }) },
+  { text: "measured 1ms 2ms 9ms", value: empirical([ms(1), ms(2), ms(9)]) },
+  { text: "75ms + 100us/800us", value: shifted({ by: ms(75), of: network }) },
+  { text: "0.9 of 1ms | 0.1 of exponential 5ms", value: rare },
   {
     text: "3 of (0.9 of 1ms | 0.1 of exponential 5ms) | 1 of (2ms + 3ms)",
     value: mixture([
       { weight: 3, of: rare },
       { weight: 1, of: shifted({ by: ms(2), of: constant(ms(3)) }) },
     ]),
-    words: "75 % (90 % (always 1ms), 10 % (exponential, mean 5ms)), 25 % (2ms plus (always 3ms))",
   },
 ];
 
-for (const { text, value, words } of examples) {
-  test(`"${text}" is parsed, formatted and described`, (t) => {
+for (const { text, value } of examples) {
+  test(`"${text}" is parsed and formatted`, (t) => {
     t.deepEqual(parseDistribution(text), value);
     t.is(formatDistribution(value), text);
-    t.is(describeDistribution(value), words);
   });
 }
 

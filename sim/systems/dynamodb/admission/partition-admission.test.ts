@@ -1,5 +1,4 @@
 import test from "ava";
-import { closePartition } from "../../../../api/compat/dynamodb.ts";
 import type { Address } from "../../../kernel/role.ts";
 import { ms } from "../../../kernel/time.ts";
 import { type Config, configure } from "../config.ts";
@@ -188,8 +187,6 @@ test("a new replica has no burst capacity", (t) => {
   const node = nodeWith({ admission: "static" }, provisioned(0, 100));
   openPartition(node, "p", "t", at(300_000));
   t.is(admitted(node, of("p", write), 1_000, 300_000), 100);
-  closePartition(node, "p");
-  t.is(node.partitions.size, 0);
 });
 
 test("without admission control, nothing is throttled", (t) => {

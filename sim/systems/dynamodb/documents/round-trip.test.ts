@@ -1,5 +1,4 @@
 import { fc, testProp } from "@fast-check/ava";
-import { listUpdatePaths } from "../../../../api/compat/dynamodb.ts";
 import { satisfies } from "./condition.ts";
 import type { AttributeValue, Document } from "./document.ts";
 import type { Condition, NewValue, Operand, Path, UpdateAction } from "./expression.ts";
@@ -198,9 +197,6 @@ testProp("an update that is written is read as it was", [actions], (t, written) 
   ].join(" ");
   const { update } = readExpressions({ UpdateExpression, ...writer.definitions });
   t.deepEqual(update, [...sets, ...removes]);
-  t.true(
-    sets.every(({ path }) => listUpdatePaths(update!).some((one) => one.join() === path.join())),
-  );
 });
 
 const items = fc

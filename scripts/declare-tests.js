@@ -147,7 +147,7 @@ export async function declareBatch(paths, selection, logFile) {
   for (const { result, declare } of tests) {
     const isWanted = selection.startsWith("golden")
       ? isGolden(result.title, selection)
-      : isSelected(findTier(result), selection);
+      : isSelected(findTier(result.title), selection);
     if (isWanted) declare();
   }
   ava.after.always(() => log({ results: tests.map(({ result }) => result) }));

@@ -10,15 +10,7 @@ import { closest } from "fastest-levenshtein";
 import { listSources } from "./compile.js";
 import { runTestFiles } from "./test-batches.js";
 import { listShards, openProgress } from "./test-shards.js";
-import { findTier, isSelected, readTimes, sumSeconds } from "./test-tiers.js";
-
-/**
- * Returns the mean time to load a file of this folder and run its quick tests.
- *
- * @param {string} path
- */
-const estimateQuickSeconds = (path) =>
-  path.startsWith("scenarios/") ? 0.4 : /^(cli|aws)\//.test(path) ? 0.25 : 0.07;
+import { estimateSeconds, readTimes, updateTimes, writeTimes } from "./test-tiers.js";
 
 const [selection = "", ...args] = process.argv.slice(2);
 if (!["quick", "check", "full", "long", "all"].includes(selection))
@@ -30,12 +22,7 @@ const paths =
   prefixes.length === 0 ? testFiles : [...new Set(prefixes.flatMap(findTestFiles))].sort();
 
 const times = readTimes();
-const selectedRows = times.filter((row) => isSelected(findTier(row), selection));
-const files = paths.map((path) => {
-  const rows = selectedRows.filter((row) => row.path === path);
-  return { path, seconds: estimateQuickSeconds(path) + sumSeconds(rows) };
-});
-if (files.length === 0) reject(`the ${selection} tier has no test in ${prefixes.join(", ")}`);
+const files = paths.map((path) => ({ path, seconds: estimateSeconds(times, path, selection) }));
 
 /** @type {import("./test-tiers.js").TestResult[]} */
 const results = [];
@@ -43,6 +30,7 @@ const results = [];
 const summary = [];
 if (selection === "full") runShards();
 else run(files, flags);
+if (args.includes("--record")) writeTimes(updateTimes(times, results, testFiles));
 for (const { outcome, path, title } of results)
   if (outcome === "failed" || outcome === "skipped")
     summary.push(`${outcome.toUpperCase().padEnd(8)} ${path} › ${title}`);
@@ -50,6 +38,11 @@ for (const { outcome, path, title } of results)
 if (selection === "check" && results.some(({ outcome }) => outcome === "skipped"))
   process.exitCode = 1;
 for (const line of summary) console.error(line);
+const loaded = new Set(results.map(({ path }) => path));
+const hasRunNothing =
+  loaded.size === files.length && results.every(({ outcome }) => outcome === "not run");
+if (hasRunNothing && !process.exitCode)
+  reject(`the ${selection} tier has no test in ${prefixes.join(", ")}`);
 
 /**
  * @param {typeof files} selected
@@ -76,7 +69,7 @@ function runShards() {
     );
   const progress = openProgress();
   for (const shard of chosen.length > 0 ? chosen : shards) {
-    const pending = progress.listPending(shard.files, selectedRows);
+    const pending = progress.listPending(shard.files);
     const isPartial = pending.length > 0 && pending.length < shard.files.length;
     const remaining = isPartial ? `, ${pending.length} of ${shard.files.length} files left` : "";
     if (pending.length === 0 || flags.includes("--list")) {

@@ -8,7 +8,7 @@ import { fileURLToPath } from "node:url";
 import { writeAtomically } from "./compile.js";
 import { output, root, sourceFolders } from "./paths.js";
 import { splitByTime } from "./test-batches.js";
-import { sumSeconds, toTestId } from "./test-tiers.js";
+import { findTier, sumSeconds } from "./test-tiers.js";
 
 /** @typedef {import("./test-batches.js").TestFile} TestFile */
 
@@ -25,43 +25,39 @@ export const listShards = (selected) =>
 
 /**
  * An edit of a test file discards only that file's pass. Any other edit discards all passes, because
- * tests also read docs and data. A recorded time matters only if it moves a test into the tier.
+ * tests also read docs and data.
  */
 export function openProgress(
   folder = fileURLToPath(root),
   file = new URL("full-tier.json", output),
 ) {
   const opened = hashWorkTree(folder);
-  /** @param {{ path: string, title: string }} test */
-  const toKey = (test, { testFiles } = opened) => `${testFiles.get(test.path)} ${toTestId(test)}`;
+  /** @param {string} path */
+  const toKey = (path, { testFiles } = opened) => `${testFiles.get(path)} ${path}`;
   /** @returns {Set<string>} */
   const readPasses = () => {
     const stored = existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : {};
     return new Set(stored.source === opened.source ? stored.passed : []);
   };
   return {
-    /**
-     * @param {readonly TestFile[]} files
-     * @param {readonly { path: string, title: string }[]} tests all tests of the tier
-     */
-    listPending(files, tests) {
+    /** @param {readonly TestFile[]} files */
+    listPending(files) {
       const passes = readPasses();
-      const pending = tests.filter((test) => !passes.has(toKey(test))).map(({ path }) => path);
-      return files.filter(({ path }) => pending.includes(path));
+      return files.filter(({ path }) => !passes.has(toKey(path)));
     },
-    /** A file counts only if none of its tests failed or was skipped, and it was not edited meanwhile. */
-    add(/** @type {readonly import("./test-tiers.js").TestResult[]} */ results) {
+    /**
+     * A file counts only if all of its tests in the tier passed, and it was not edited meanwhile.
+     *
+     * @param {readonly import("./test-tiers.js").TestResult[]} results every test that the loaded files declared
+     */
+    add(results) {
       const current = hashWorkTree(folder);
       if (current.source !== opened.source) return;
-      const selected = results.filter(({ outcome }) => outcome !== "not run");
-      const excluded = selected
-        .filter((test) => test.outcome !== "passed" || toKey(test) !== toKey(test, current))
-        .map(({ path }) => path);
       const passes = readPasses();
-      for (const test of selected) {
-        if (excluded.includes(test.path)) passes.delete(toKey(test));
-        else passes.add(toKey(test));
-      }
+      for (const { path } of results)
+        if (toKey(path) === toKey(path, current)) passes.add(toKey(path));
+      for (const { path, title, outcome } of results)
+        if (findTier(title) === "full" && outcome !== "passed") passes.delete(toKey(path));
       writeAtomically(file, JSON.stringify({ source: opened.source, passed: [...passes] }));
     },
   };

@@ -8,7 +8,13 @@ import fc from "fast-check";
 import { listSources } from "./compile.js";
 import { root } from "./paths.js";
 import { listShards, openProgress } from "./test-shards.js";
-import { findTier, readTimes, sumSeconds, type TestResult } from "./test-tiers.js";
+import {
+  estimateSeconds,
+  findTier,
+  sumSeconds,
+  type TestResult,
+  updateTimes,
+} from "./test-tiers.js";
 
 const row = (
   title: string,
@@ -26,7 +32,31 @@ test("the tags in a title decide its tier", (t) => {
     ["a [slow]", "full"],
     ["a [needs git]", "full"],
   ] as const)
-    t.is(findTier({ title }), tier, title);
+    t.is(findTier(title), tier, title);
+});
+
+test("a file without a row, or with an invalid one, still has a time", (t) => {
+  const times = new Map([
+    ["a", [1, 2, 4]],
+    ["invalid", [Number.NaN]],
+  ]);
+  t.is(Math.floor(estimateSeconds(times, "a", "long")), 6);
+  for (const path of ["new", "invalid"]) t.true(estimateSeconds(times, path, "all") > 0);
+});
+
+test("a recording lowers only the times that it measured completely, and drops deleted files", (t) => {
+  const times = new Map(["a", "deleted", "not loaded"].map((path) => [path, [5, 5, 5]]));
+  const results = [
+    row("x", 1),
+    row("x [slow]", 2),
+    row("x [needs git]", 0, "skipped"),
+    row("x [check]", 3, "passed", "new"),
+  ];
+  t.deepEqual(Object.fromEntries(updateTimes(times, results, ["a", "new", "not loaded"])), {
+    a: [1, 0, 5],
+    new: [0, 3, 0],
+    "not loaded": [5, 5, 5],
+  });
 });
 
 test("every test file has a name and a folder that the tiers include", (t) => {
@@ -66,21 +96,22 @@ function createWorkTree(t: ExecutionContext) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     appendFileSync(join(folder, path), "x");
   };
-  const [a, b] = [row("x", 1, "passed", "sim/a.test.ts"), row("x", 1, "passed", "sim/b.test.ts")];
+  const [a, b] = [
+    row("x [slow]", 1, "passed", "sim/a.test.ts"),
+    row("x [slow]", 1, "passed", "sim/b.test.ts"),
+  ];
   for (const { path } of [a, b]) edit(path);
   const open = () => openProgress(folder, pathToFileURL(join(folder, ".git/progress.json")));
-  const listPending = (...more: TestResult[]) => open().listPending([a, b], [a, b, ...more]);
+  const listPending = () => open().listPending([a, b]);
   return { a, b, folder, edit, open, listPending };
 }
 
 test("the full tier resumes after the files that passed, unless the source changed [needs git] [check]", (t) => {
   const { a, b, folder, edit, open, listPending } = createWorkTree(t);
-  for (const outcome of ["skipped", "failed"] as const) {
-    open().add([a, b, row("y", 0, outcome, b.path)]);
+  for (const outcome of ["skipped", "failed", "not run"] as const) {
+    open().add([a, b, row("y [slow]", 0, outcome, b.path)]);
     t.deepEqual(listPending(), [b]);
   }
-  open().add([row("x", 0, "not run", b.path)]);
-  t.deepEqual(listPending(), [b]);
 
   for (const path of ["sim/a.ts", "sim/a.test-helper.ts", "docs/a.md", "docs/a.test.ts"]) {
     const running = open();
@@ -102,34 +133,42 @@ test("an edited test or time leaves the passes of other files [needs git] [check
   open().add([a]);
   edit("scripts/test-times.tsv");
   t.deepEqual(listPending(), []);
-  t.deepEqual(listPending(ofOtherTier), [b], "a new time has moved a test into the tier");
   edit(a.path);
   t.deepEqual(listPending(), [a]);
 });
 
-test("a selection that would run nothing is rejected [slow]", (t) => {
-  for (const [argument, message] of [
-    ["scenario/", /did you mean scenarios\?/],
-    ["--shard=99", /N from 1 to \d+/],
-    ["--match=x", /unknown flag/],
-    ["cli/process/version.test.ts", /the full tier has no test in/],
+test("a selection that runs nothing is rejected [check]", (t) => {
+  for (const [args, message] of [
+    [["full", "--list", "scenario/"], /did you mean scenarios\?/],
+    [["full", "--list", "--shard=99"], /N from 1 to \d+/],
+    [["full", "--list", "--match=x"], /unknown flag/],
+    [["long", "cli/process/version.test.ts"], /the long tier has no test in/],
   ] as const) {
-    const args = ["scripts/run-tests.js", "full", "--list", argument];
-    const { status, stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: "utf8" });
+    const { status, stderr } = spawnSync(process.execPath, ["scripts/run-tests.js", ...args], {
+      cwd: root,
+      encoding: "utf8",
+    });
     t.is(status, 254);
     t.regex(stderr, message);
   }
 });
 
+/** Lists the source lines whose tags would put a test in the full tier. */
+const listFullTierLines = (paths: readonly string[]) =>
+  paths
+    .flatMap((path) => readFileSync(new URL(path, root), "utf8").split("\n"))
+    .filter((line) => findTier(line) === "full");
+
 test("every test that enforces a coding rule is in the check", (t) => {
   const guide = readFileSync(new URL("../CONTRIBUTING.md", import.meta.url), "utf8");
   const rules = /^## Coding rules$.*?^## /ms.exec(guide)![0];
-  const paths = rules.match(/[\w/-]+\.test\.ts/g)!;
+  const paths = listSources().filter((path) => path.endsWith(".test.ts") && rules.includes(path));
   t.true(paths.includes("properties/checker-independence.test.ts"));
-  // .ci/run runs all of this file in a step of its own.
-  const untagged = readTimes().filter(
-    ({ path, title }) =>
-      paths.includes(path) && path !== "cli/coding-rules.test.ts" && !title.includes("[check]"),
-  );
-  t.deepEqual(untagged, []);
+  t.deepEqual(listFullTierLines(paths), []);
+});
+
+test("every test that guards against false passes is in the check", (t) => {
+  const paths = listSources().filter((path) => path.startsWith("cli/test/expectations/"));
+  t.not(paths.length, 0);
+  t.deepEqual(listFullTierLines(paths), []);
 });

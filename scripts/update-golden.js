@@ -10,7 +10,7 @@ import { closest } from "fastest-levenshtein";
 import { listSources } from "./compile.js";
 import { hasGoldenTests, listScenarioNames } from "./select-golden.js";
 import { runTestFiles } from "./test-batches.js";
-import { readTimes, sumSeconds } from "./test-tiers.js";
+import { estimateSeconds, readTimes } from "./test-tiers.js";
 
 const args = process.argv.slice(2).map((arg) => posix.normalize(arg.replaceAll("\\", "/")));
 const testFiles = listSources().filter((path) => path.endsWith(".test.ts") && hasGoldenTests(path));
@@ -34,7 +34,7 @@ if (names.length > 0 || args.length === 0) {
 function update(selected, selection) {
   const files = [...new Set(selected)].map((path) => ({
     path,
-    seconds: 2 + (selection === "golden" ? sumSeconds(times.filter((it) => it.path === path)) : 0),
+    seconds: 2 + (selection === "golden" ? estimateSeconds(times, path, "all") : 0),
   }));
   const { hasPassed, results } = runTestFiles(files, selection, []);
   if (!hasPassed) process.exitCode = 1;

@@ -65,7 +65,7 @@ module.exports = {
       ["^sim/systems/"],
       [
         "^sim/(kernel|faults|client)/",
-        "^sim/kernel/(role|time|assert|fnv|model-version|system|topology)\\.ts$",
+        "^sim/kernel/(role|time|assert|fnv|system|topology)\\.ts$",
         "^sim/kernel/random/(distribution|distribution-statistics|exact-math)\\.ts$",
         "^sim/client/(facts|driver|retry-policy)\\.ts$",
       ],

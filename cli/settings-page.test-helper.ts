@@ -27,9 +27,7 @@ export function settingsPage(scenarios: readonly Scenario[]): string {
         "",
         `## System ${name}`,
         "",
-        ...settingRows(
-          settings.filter((each) => !findClientSetting(each) && !each.isForCompatibility),
-        ),
+        ...settingRows(settings.filter((each) => !findClientSetting(each))),
         ...formatClientDefaults(settings.filter(findClientSetting)),
       ])
       .join("\n"),
@@ -41,14 +39,6 @@ export function settingsPage(scenarios: readonly Scenario[]): string {
         ...rows(["Name", "Description", "Requests per second"], group.map(presetRow)),
       ])
       .join("\n"),
-    earlierModels: rows(
-      ["System", "Setting", "Default", "Description"],
-      systems.flatMap(([system, settings]) =>
-        settings
-          .filter((each) => each.isForCompatibility)
-          .map(({ name, value, meaning }) => [system, `\`${name}\``, value, meaning]),
-      ),
-    ).join("\n"),
     aliases: rows(
       ["Owner", "Old name", "Name"],
       (Object.keys(settingAliases) as AliasScope[]).flatMap(listAliasRows),

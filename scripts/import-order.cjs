@@ -46,7 +46,6 @@ module.exports = {
     "fault-matrix": "writes and runs a scenario for each fault of a deployment",
     advice: "the search for a capacity that `advise` recommends",
     validation: "compares the models with published figures",
-    releases: "adapters that replay the runs of earlier releases",
   },
   reports: {
     text: "HTML escaping, CSV and links",
@@ -91,6 +90,7 @@ module.exports = {
     files: "reads text in any encoding, and writes files atomically",
     tables: "opens a user's table definition, and masks its secrets",
     catalog: "finds a scenario by name, or loads the user's file",
+    migrations: "converts the files that earlier releases stored",
     "run-store": "the files of a stored run",
     options: "the flags that commands share",
     parallel: "worker threads",

@@ -61,7 +61,6 @@ export type { SystemName } from "../../scenarios/systems/registry/databases.ts";
 export type { RegionRouting } from "../../sim/client/client-state.ts";
 export type { Between as FaultLinks, Place as FaultLocation } from "../../sim/faults/field.ts";
 export type { FaultKindName } from "../../sim/faults/kinds.ts";
-export type { ModelVersion } from "../../sim/kernel/model-version.ts";
 export type { Distribution, Sampler } from "../../sim/kernel/random/distribution.ts";
 export type { DrawingLink, DrawingRole, DrawSource } from "../../sim/kernel/random/draw-source.ts";
 export type { RandomStream } from "../../sim/kernel/random/random.ts";

@@ -36,9 +36,8 @@ export async function findScenario(
 ): Promise<Scenario> {
   const { base, system } = splitSystemSuffix(name);
   if (system !== undefined) {
-    const target = options.renameSystem?.(system) ?? system;
     const { portScenario } = await import("../../scenarios/comparison/port-scenario.ts");
-    const systems = [target];
+    const systems = [system];
     const ported = await loadForSystems(
       options.changes ?? {},
       systems,
@@ -48,8 +47,7 @@ export async function findScenario(
           systems,
           changes,
         }),
-      (source) =>
-        portScenario(options.adaptSource?.(source) ?? source, target).catch(rejectAsUsage),
+      (source) => portScenario(source, system).catch(rejectAsUsage),
     );
     return { ...ported, name };
   }
@@ -57,24 +55,19 @@ export async function findScenario(
     const target = name.slice(fuzzPrefix.length);
     const isDatabase = databaseNames.some((database) => database === target);
     if (isDataFile(target) || (!isDatabase && listScenarioFiles(io.scenarios).has(target))) {
-      const { modelVersion } = options;
-      const scenario = await findScenario(io, target, options);
-      return searchFaults({ ...scenario, ...(modelVersion && { modelVersion }) });
+      return searchFaults(await findScenario(io, target, options));
     }
     const { findFuzzScenario } = await import("./fuzz-target.ts");
-    return findFuzzScenario(io.directory, target, options.modelVersion);
+    return findFuzzScenario(io.directory, target);
   }
   if (isDataFile(name) && (io.directory ?? options.text) !== undefined) {
     const { loadDataFile } = await import("./user-scenario/load-data-file.ts");
-    return loadDataFile(io.directory ?? "", name, io.err, options.fileOptions, options);
+    return loadDataFile(io.directory ?? "", name, io.err, undefined, options);
   }
-  if (isFile(name) && io.directory !== undefined)
-    return loadUserScenario(io.directory, name, false, options.modelVersion);
+  if (isFile(name) && io.directory !== undefined) return loadUserScenario(io.directory, name);
   const currentName = resolveScenarioAlias(name);
   const file = listScenarioFiles(io.scenarios).get(currentName);
-  const listed =
-    (await options.loadReleasedScenario?.(currentName)) ??
-    (file && (await loadScenarioFile(file, currentName)));
+  const listed = file && (await loadScenarioFile(file, currentName));
   const scenario = listed && (await editPaths(listed, options));
   // A run that was started by an alias keeps the alias as its name, because output folders, JSON
   // fields and config hashes contain the name.
@@ -121,14 +114,13 @@ async function suggestScenarios(io: Pick<Io, "scenarios">, name: string): Promis
 const editedScenarios = new WeakMap<Scenario, Map<string, Promise<Scenario>>>();
 
 /** A scenario in code has no paths, which the check of the settings reports. */
-function editPaths(scenario: Scenario, { changes = {}, fileOptions }: LoadOptions) {
+function editPaths(scenario: Scenario, { changes = {} }: LoadOptions) {
   if (!fileEditors.has(scenario)) return scenario;
   const edited = editedScenarios.get(scenario) ?? new Map<string, Promise<Scenario>>();
   editedScenarios.set(scenario, edited);
-  const { keepsCaseValues } = fileOptions ?? {};
   const paths = withRangeErrorsAsUsage(() => selectPaths(changes, scenario.file));
-  const key = JSON.stringify([paths, keepsCaseValues]);
-  if (!edited.has(key)) edited.set(key, editScenario(scenario, changes, keepsCaseValues));
+  const key = JSON.stringify(paths);
+  if (!edited.has(key)) edited.set(key, editScenario(scenario, changes));
   return edited.get(key)!.catch(rejectAsUsage);
 }
 

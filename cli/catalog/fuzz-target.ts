@@ -2,7 +2,6 @@ import { type FuzzGenerator, fuzzScenario } from "../../scenarios/engine/fuzz/fu
 import { withLastingFault } from "../../scenarios/engine/fuzz/lasting-fault.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import { type DatabaseName, databaseNames } from "../../scenarios/systems/registry/databases.ts";
-import type { ModelVersion } from "../../sim/kernel/model-version.ts";
 import { findNearestName } from "../../sim/parts/text/nearest.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { loadUserScenario } from "./user-scenario/load.ts";
@@ -33,12 +32,11 @@ const databaseScenarios = new Map<string, Scenario>();
 export async function findFuzzScenario(
   directory: string | undefined,
   target: string,
-  modelVersion?: ModelVersion,
 ): Promise<Scenario> {
   const cached = databaseScenarios.get(target);
   if (cached !== undefined) return cached;
   if (isFile(target) && directory !== undefined) {
-    return loadUserScenario(directory, target, true, modelVersion);
+    return loadUserScenario(directory, target, true);
   }
   const database = databaseNames.find((name) => name === target);
   if (database !== undefined) {

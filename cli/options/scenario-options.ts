@@ -24,7 +24,6 @@ import {
   type WorkloadFlagValues,
 } from "../../scenarios/inputs/workload/workload-flag-parser.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
-import { predates } from "../../sim/kernel/model-version.ts";
 import { parseDuration } from "../../sim/parts/text/duration-text.ts";
 import { findNearestName } from "../../sim/parts/text/nearest.ts";
 import { shellQuote } from "../../sim/parts/text/shell-quote.ts";
@@ -81,7 +80,7 @@ function applyExtension(scenario: Scenario, options: ScenarioOptions): Scenario 
   const { faults, duration } = extension;
   const { schedule, weather, workload, for: length, load } = options;
   const hasOwnTimes = (weather ?? workload ?? length) !== undefined || hasFixedLength(load);
-  if (hasOwnTimes || predates(scenario.modelVersion, "0.7.0")) return rest;
+  if (hasOwnTimes) return rest;
   if (schedule === undefined) return { ...scenario, faults, duration };
   // A baseline is as long as the run that it is compared with.
   return schedule.from === noFaults.from ? { ...rest, duration } : rest;

@@ -21,7 +21,6 @@ import {
 import type { ColumnMapping, RecordedLog } from "../../sim/client/request-log/recorded-log.ts";
 import { presets } from "../../sim/client/workload/presets.ts";
 import { recorded, type Workload } from "../../sim/client/workload/workload.ts";
-import { predates } from "../../sim/kernel/model-version.ts";
 import { didYouMean } from "../../sim/parts/text/nearest.ts";
 import { bytesText, countText } from "../../sim/parts/text/number-text.ts";
 import { heldByReader, scratchFile } from "../files/scratch-file.ts";
@@ -92,8 +91,7 @@ export function chooseWorkload(io: Io, from: string, options: WorkloadFileOption
   const { metrics, source } = input;
   const log = withFileErrors(from, () => {
     const mean = averageItemBytes(table);
-    const prefersMean = predates(options.scenario?.modelVersion, "0.9.0");
-    const inferred = mean && (prefersMean ? mean : inferItemSize(metrics, mean));
+    const inferred = mean && inferItemSize(metrics, mean);
     const { keys, itemBytes = inferred, ...unused } = parseLoad(flags);
     const { pieces, remark, length, requests } = metricsAsLog(metrics, { keys, itemBytes });
     rejectLongLog(length, from, scale);
@@ -276,11 +274,11 @@ function readContent(
 }
 
 /** Returns the names of a scenario file's table, and of the indexes that it has in any case. */
-function listTableNames({ cases, modelVersion }: Scenario): MetricsTable | undefined {
+function listTableNames({ cases }: Scenario): MetricsTable | undefined {
   const tables = cases.flatMap(({ table }) =>
     isUserTable(table) && !getCapacityModel(table)!.isHeadline ? table! : [],
   );
-  if (tables.length === 0 || predates(modelVersion, "0.9.0")) return undefined;
+  if (tables.length === 0) return undefined;
   const indexes = tables.flatMap((table) => table.indexes);
   const byName = new Map(indexes.map(({ name, kind }) => [name, { name, kind }]));
   return { name: tables[0]!.name, indexes: [...byName.values()] };

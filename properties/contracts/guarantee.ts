@@ -3,7 +3,6 @@
 import type { History, Operation } from "../../sim/client/history.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
 import { type FaultSpec, getFaultEnd } from "../../sim/faults/schedule.ts";
-import type { ModelVersion } from "../../sim/kernel/model-version.ts";
 import type { FalseFlush } from "../../sim/kernel/observer.ts";
 import { type Duration, minutes, ms } from "../../sim/kernel/time.ts";
 import type { MachineSpec } from "../../sim/kernel/topology.ts";
@@ -74,10 +73,7 @@ export interface InvariantExemption {
    * time in µs, and `run` lacks the later faults.
    */
   exemption(
-    run: Pick<
-      RunConditions,
-      "settings" | "faults" | "machines" | "marks" | "falseFlushes" | "modelVersion"
-    >,
+    run: Pick<RunConditions, "settings" | "faults" | "machines" | "marks" | "falseFlushes">,
     failedAt?: number,
   ): string | undefined;
 }
@@ -131,10 +127,6 @@ export interface RunConditions {
   readonly plannedEnd: number;
   /** When the system's backlog last reached a new low, or else `loadEnds`. */
   readonly progressedAt: number;
-  /** Set in a replay of a release up to 0.5.0, which must end when it did then. */
-  readonly usesEarlierWaits?: true | undefined;
-  /** Set only in the replay of an earlier release. */
-  readonly modelVersion?: ModelVersion | undefined;
 }
 
 /** Returns the run without the faults that began after `time`, and without their harm to disks. */

@@ -87,7 +87,7 @@ export interface SystemChecks extends AnimationChecks, ReadChecks, SetupChecks {
    * Measures the work that the system still has to do after the workload, in any unit. A run waits
    * for as long as this keeps falling. Only replays of releases up to 0.5.0 set `usesEarlierWaits`.
    */
-  measureBacklog?(world: World, usesEarlierWaits?: boolean): number;
+  measureBacklog?(world: World): number;
   /** The features of the system's tables, which some metrics need. Defaults to none. */
   listTableFeatures?(world: World): readonly TableFeature[];
   /** The settings whose real values are not published. A result names those that decide it. */

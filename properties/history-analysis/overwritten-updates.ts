@@ -5,7 +5,6 @@
  */
 
 import type { History, Operation } from "../../sim/client/history.ts";
-import { predates } from "../../sim/kernel/model-version.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { findLostAdditions } from "./counter-bounds.ts";
 import type { WrittenItem } from "./final-values.ts";
@@ -28,8 +27,8 @@ export const isMultiRegionCounter = (writes: readonly Operation[]): boolean =>
  * before it had received them, each with the request that replaced it. Returns undefined if the
  * Regions had no conflict.
  */
-export function indexReplacedConditionalWrites({ scopes, modelVersion }: History) {
-  if (scopes?.regionConflicts === undefined || predates(modelVersion, "0.7.0")) return undefined;
+export function indexReplacedConditionalWrites({ scopes }: History) {
+  if (scopes?.regionConflicts === undefined) return undefined;
   const conflicts = groupBy(scopes.regionConflicts, ({ request }) => request as number);
   return ({ writes }: WrittenItem): ReadonlyMap<Operation, number | undefined> => {
     const replaced = new Map<Operation, number | undefined>();

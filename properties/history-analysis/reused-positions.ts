@@ -11,7 +11,6 @@ import {
   type Operation,
   type PartOperation,
 } from "../../sim/client/history.ts";
-import { predates } from "../../sim/kernel/model-version.ts";
 import { EarliestFirst } from "../../sim/parts/collections/earliest-first.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { itemName, toItemKey } from "../../sim/parts/requests/item-key.ts";
@@ -39,8 +38,7 @@ interface Version {
  * positions already agree with real time.
  */
 export function renumberReusedPositions(history: History): History {
-  const { operations, modelVersion } = history;
-  if (predates(modelVersion, "0.7.0")) return history;
+  const { operations } = history;
   const suspects = findSuspectItems(operations);
   if (suspects.size === 0) return history;
   const accesses = groupBy(splitTransactions(operations), (each) =>

@@ -18,9 +18,7 @@ export function renderConfiguration({ result, inputs }: CaseRecording, caseNumbe
     ({ name, isDefault }) => inputs?.userSettings.includes(name) ?? !isDefault,
   );
   const derived = settings.filter((each) => !each.isDefault && !changed.includes(each));
-  const others = settings.filter(
-    (each) => each.isDefault && !each.isForCompatibility && !changed.includes(each),
-  ).length;
+  const others = settings.filter((each) => each.isDefault && !changed.includes(each)).length;
   return renderCollapsedPanel(
     `case-${caseNumber}-configuration`,
     "Configuration",
@@ -51,8 +49,7 @@ export function renderDefaults(cases: readonly CaseResult[]): Markup | undefined
     const systemSettings = bySystem.get(system) ?? new Map<string, SettingUsed>();
     bySystem.set(system, systemSettings);
     for (const setting of settings)
-      if (setting.isDefault && !setting.isForCompatibility)
-        systemSettings.set(setting.name, setting);
+      if (setting.isDefault) systemSettings.set(setting.name, setting);
   }
   const systems = [...bySystem].filter(([, settings]) => settings.size > 0);
   if (systems.length === 0) return undefined;

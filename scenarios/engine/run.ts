@@ -11,7 +11,6 @@ import type { CaseResult, RunRecording } from "../../properties/results/run-resu
 import type { History } from "../../sim/client/history.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
 import { runActivity } from "../../sim/kernel/activity.ts";
-import { predates } from "../../sim/kernel/model-version.ts";
 import type { Observer } from "../../sim/kernel/observer.ts";
 import type { Scratch } from "../../sim/kernel/scratch.ts";
 import type { Trace } from "../../sim/kernel/trace/trace.ts";
@@ -70,10 +69,6 @@ export interface RunOptions {
   readonly usage?: true;
   /** Also hashes the private state of the roles, to detect nondeterminism. Defaults to `record`. */
   readonly hashStates?: boolean;
-  /** Does not wait until the system is quiet, which replays a run of a version before 0.3.0. */
-  readonly endsAsPlanned?: boolean;
-  /** As up to 0.3.0, resolves roles before the run and gives equal faults one trace label. */
-  readonly plansFaultsAsReleased?: boolean;
   /** Records only the times of `windows`, which can save a second run. Reports need no more. */
   readonly skipsWindows?: boolean;
   /** Leaves metrics and facts out of an unrecorded run, unless one of its checks reads a metric. */
@@ -100,8 +95,6 @@ const optionKeys: OptionKeys<RunOptions> = {
   usage: true,
   hashStates: true,
   probeLimit: false,
-  endsAsPlanned: false,
-  plansFaultsAsReleased: false,
   skipsWindows: false,
   skipsMetrics: false,
   onMeasured: false,
@@ -169,13 +162,11 @@ export function planRun(
 ): RunPlan {
   validateOptions("runScenario", options, optionKeys);
   const input = { ...options, changes: options.settings ?? options.changes ?? {} };
-  const probeLimit = predates(scenario.modelVersion, "0.8.0")
-    ? undefined
-    : (options.probeLimit ?? options.maxEvents);
+  const probeLimit = options.probeLimit ?? options.maxEvents;
   const cases = prepare(scenario, {
     ...input,
     probeLimit,
-    roles: options.plansFaultsAsReleased ? "as-released" : "in-run",
+    roles: "in-run",
   });
   const configHash = computeConfigHash(scenario, cases);
   const configured = listConfiguredCases(scenario, cases);
@@ -195,7 +186,7 @@ export function planRun(
   function testCausesOf(result: CaseResult, index: number): readonly Incident[] {
     const chosen = result.facts!.incidents!.filter(({ id }) => id === options.incident);
     const others =
-      testsCauses === "shown" && !predates(scenario.modelVersion, "0.9.0")
+      testsCauses === "shown"
         ? listShownIncidents(result, { scenario, options: input, cases, index })
         : rankIncidents(result);
     return runActivity({ phase: "testing causes" }, () =>
@@ -234,7 +225,6 @@ export function planRun(
         usage: options.usage === true,
         hashStates: options.hashStates ?? options.record,
         maxEvents: options.maxEvents,
-        endsAsPlanned: options.endsAsPlanned,
         skipsWindows: options.skipsWindows,
         skipsMetrics,
         scratch: options.scratch,

@@ -13,11 +13,8 @@ import { acceptAliases } from "../../sim/parts/settings/resolve-aliases.ts";
 
 const topologyKeys = {
   transport: true,
-  fullMesh: true,
   warmStart: true,
   timerPhases: true,
-  preloadsOnlyTables: true,
-  halfOpenResponses: true,
   membership: true,
   regionRouting: true,
   drains: false,
@@ -134,16 +131,10 @@ export const scenarioKeys = {
   drawBudget: false,
   hasEarlyFinalReads: false,
   endsAfterFinalReads: false,
-  modelVersion: false,
-  keepsIndexReadLevels: false,
-  keepsLateSteps: false,
-  ignoresSaturation: false,
-  usesEarlierWaits: false,
   skippedControlRuns: false,
   keepsIdenticalCases: false,
   extension: false,
   sharesConnectionLimit: false,
-  sdkPresets: false,
   draws: false,
   swarm: "randomFaults",
 } as const;

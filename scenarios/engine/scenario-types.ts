@@ -8,7 +8,6 @@ import type { AliasedClientSettings } from "../../sim/client/settings.ts";
 import type { RateStep } from "../../sim/client/workload/arrivals.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
-import type { ModelVersion } from "../../sim/kernel/model-version.ts";
 import type { DrawSource } from "../../sim/kernel/random/draw-source.ts";
 import type { System } from "../../sim/kernel/system.ts";
 import type { Duration } from "../../sim/kernel/time.ts";
@@ -192,16 +191,6 @@ export interface Scenario {
   readonly hasEarlyFinalReads?: true;
   /** Set by `fuzz`: the run does not use the rest of `finalReads` once the reads have finished. */
   readonly endsAfterFinalReads?: boolean;
-  /** Set by `replay`: the earlier release whose models the run uses. */
-  readonly modelVersion?: ModelVersion;
-  /** Set by `replay` for releases up to 0.4.0, in which `--reads` did not affect index reads. */
-  readonly keepsIndexReadLevels?: true;
-  /** Set by `replay` for releases up to 0.4.0, in which `--for` cut off only faults. */
-  readonly keepsLateSteps?: true;
-  /** Set by `replay` for releases up to 0.4.0, which did not let saturated queues drain. */
-  readonly ignoresSaturation?: true;
-  /** Set by `replay` for releases up to 0.5.0, which had other rules for waiting until convergence. */
-  readonly usesEarlierWaits?: true;
   /** Other databases get the base case's `client.maxConnections`, as a demonstration file can ask. */
   readonly sharesConnectionLimit?: true;
   /** Set by `applySetupRule`: the number of control runs that it has removed. */
@@ -210,8 +199,6 @@ export interface Scenario {
   readonly extension?: Pick<Scenario, "faults" | "duration"> & { readonly note: string };
   /** Set by `compare`, and by `replay` for releases up to 0.5.0: identical cases are not merged. */
   readonly keepsIdenticalCases?: true;
-  /** Set by `replay` for releases up to 0.7.0, in which `client.sdk` selected other values. */
-  readonly sdkPresets?: Readonly<Record<string, Partial<AliasedClientSettings>>>;
   /** Set in shrunk scenarios: creates the source of the run's random values. */
   readonly draws?: () => DrawSource;
   readonly seeds: { readonly first: number; readonly count: number };
@@ -241,9 +228,8 @@ export interface Scenario {
 export function withCaseSetup(scenario: Scenario, scenarioCase: CaseSetup): Scenario {
   const { topology, settle, drain, readsBackWrites } = scenarioCase;
   const { workload: _, ...withoutWorkload } = scenario;
-  const { transport, fullMesh, warmStart, timerPhases, preloadsOnlyTables, halfOpenResponses } =
-    scenario.topology;
-  const inherited = omitUndefined({ transport, fullMesh, preloadsOnlyTables, halfOpenResponses });
+  const { transport, warmStart, timerPhases } = scenario.topology;
+  const inherited = omitUndefined({ transport });
   const { placement, probePlacement } = scenario.topology;
   const hasOnlyTenants = topology?.zones.every(({ clients = 0 }) => clients === 0);
   return {

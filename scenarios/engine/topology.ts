@@ -14,16 +14,10 @@ export interface Topology {
   readonly bandwidth?: number;
   /** Replaces the system's own choice between TCP connections and datagrams. */
   readonly transport?: Transport;
-  /** Servers exchange heartbeats even if they share no data, as they did up to version 0.2.0. */
-  readonly fullMesh?: boolean;
   /** The cluster is already serving at time 0, as in a scenario file. By default, it boots then. */
   readonly warmStart?: boolean;
   /** "random": the seed sets the phase of periodic timers, as in scenario files. Default "fixed". */
   readonly timerPhases?: "random" | "fixed";
-  /** Only a workload that names its table gets initial items, as up to version 0.3.0. */
-  readonly preloadsOnlyTables?: boolean;
-  /** A restarted client loses each server's first direct response, as up to version 0.3.0. */
-  readonly halfOpenResponses?: boolean;
   /** The seed places keys and initial leaders ("random"), or only keys. Default "fixed". */
   readonly placement?: "random" | "random-keys" | "fixed";
   /** Set for a file whose faults may need the fixed placement. Its `changes` apply to every run. */

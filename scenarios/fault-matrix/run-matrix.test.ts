@@ -1,8 +1,8 @@
 import test from "ava";
+import { upgradeCellRun } from "../../cli/migrations/matrix-runs.ts";
 import { summarizeMatrix } from "../../properties/fault-matrix/matrix.ts";
 import { describeOutages } from "../../properties/outcome/fact-text.ts";
 import { runScenario } from "../engine/run.ts";
-import { upgradeCellRun } from "../releases/matrix-runs.ts";
 import { parseScenario } from "../scenario-file/scenario-file.ts";
 import { planMatrix } from "./matrix-plan.ts";
 import { runCell } from "./run-matrix.ts";

@@ -39,7 +39,6 @@ const mergedKeys = ["settings", "client", "table", "topology", "workload", "endi
 export function splitCases(
   document: ParsedDocument,
   edits: Variant["values"],
-  keepsCaseValues = false,
 ): readonly { readonly document: ParsedDocument; readonly fileCase?: FileCase }[] {
   const { cases, demonstration } = new Entry(document).fields(scenarioFileSchema);
   const demonstrationFields = readDemonstration(demonstration);
@@ -48,8 +47,7 @@ export function splitCases(
   const what = "a list such as [{ name: default }, { name: tuned, settings: { … } }]";
   const entries = cases.items(what, limits.cases);
   if (entries.length === 0) cases.expected(what);
-  const overrides =
-    demonstrationFields && !keepsCaseValues ? Object.keys(edits).filter(isOverride) : [];
+  const overrides = demonstrationFields ? Object.keys(edits).filter(isOverride) : [];
   const names: string[] = [];
   const split = [...entries, ...(isObject(compared?.value) ? [compared] : [])].map((entry) => {
     const fields = entry.fields(caseSchema);

@@ -46,8 +46,6 @@ export interface FileSetup {
   readonly timeline: readonly TimelineEntry[];
   /** No key, rate schedule or tenant determines the length of the workload. */
   readonly hasDefaultDuration: boolean;
-  /** See `ParseScenarioOptions`. */
-  readonly sharedReadCapacity?: boolean | undefined;
 }
 
 export function readFileSetup(file: Entry, readTableFile?: TableReader): FileSetup {

@@ -25,9 +25,6 @@ export const parseOptionKeys: OptionKeys<ParseScenarioOptions> = {
   onNote: true,
   readTable: true,
   singlePartition: true,
-  localTimeouts: true,
-  sharedReadCapacity: true,
-  keepsCaseValues: false,
 };
 
 /**
@@ -73,8 +70,8 @@ export function makeEditable<Built extends Scenario>(
   options: ParseScenarioOptions,
   adapt = (edited: Scenario) => edited,
 ): Built {
-  fileEditors.set(built, async (edits, keepsCaseValues = options.keepsCaseValues) =>
-    adapt(attachNotes(await parseScenarioFile(text, { ...options, keepsCaseValues }, edits))),
+  fileEditors.set(built, async (edits) =>
+    adapt(attachNotes(await parseScenarioFile(text, { ...options }, edits))),
   );
   return built;
 }

@@ -65,12 +65,6 @@ export interface ParseScenarioOptions {
   readonly readTable?: TableReader;
   /** Reads `dynamodb` as `dynamodb-partition`, to replay a run of version 0.2.0. */
   readonly singlePartition?: boolean;
-  /** Keeps Dynamo's default timeouts at any distance, to replay a run of version 0.3.0. */
-  readonly localTimeouts?: boolean;
-  /** Auto scales a strongly consistent table for the reads of all Regions, to replay a run of version 0.4.0. */
-  readonly sharedReadCapacity?: boolean;
-  /** An edit of a demonstration leaves the cases' own values, to replay a run of version 0.5.0. */
-  readonly keepsCaseValues?: boolean | undefined;
 }
 
 /** The text of a scenario, and its parsed form. */
@@ -101,7 +95,7 @@ export function openSource(source: ScenarioSource, changes: ScenarioOrigin["edit
   const readSetup = (document: ParsedDocument) =>
     readFileSetup(new Entry(document), source.options.readTable && readTable);
   const probeNotes = new ProbeNotes();
-  return splitCases(edited, edits, source.options.keepsCaseValues).map((each) => ({
+  return splitCases(edited, edits).map((each) => ({
     ...each,
     source,
     edits,
@@ -160,7 +154,7 @@ function readCase(opened: OpenedCase, modules: SystemModules): ParsedCase {
   const { source, edits, document, fileCase, tables, setup } = opened;
   const file = new Entry(document);
   const { text, options } = source;
-  const { name = defaultFileName, sharedReadCapacity, singlePartition } = options;
+  const { name = defaultFileName, singlePartition } = options;
   const { fields, faults, layout, load } = setup;
   const { workload, duration } = load;
   const { topology } = layout;
@@ -170,13 +164,10 @@ function readCase(opened: OpenedCase, modules: SystemModules): ParsedCase {
     fields.systems ??
     fileCase?.entry.fail("the case has no system: expected a key such as system: mongodb") ??
     file.fail(`the file lists no systems: ${missingSystems}`);
-  const all = readSystems(systemList, { ...setup, sharedReadCapacity }, modules, singlePartition);
+  const all = readSystems(systemList, { ...setup }, modules, singlePartition);
   if (fileCase && all.length > 1)
     systemList.fail("a case runs one system: list only one here, and give other cases a system");
-  const layoutSettings = [
-    ...listLayoutSettings(layout, file),
-    ...(options.localTimeouts ? [] : listDynamoTimeouts(layout, file)),
-  ];
+  const layoutSettings = [...listLayoutSettings(layout, file), ...listDynamoTimeouts(layout, file)];
   const systems = configureRunnable(all, setup, layoutSettings);
   for (const { file, system } of setup.table.updates ? systems : [])
     modules.dynamodb!.validateUpdates(setup, { ...file.deployment, system });

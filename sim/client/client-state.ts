@@ -1,6 +1,5 @@
 /** The setup and state of a client, as plain data. */
 
-import type { ModelVersion } from "../kernel/model-version.ts";
 import type { Address, Effects } from "../kernel/role.ts";
 import type { EntryFailover } from "../kernel/system.ts";
 import type { Duration, LocalTime } from "../kernel/time.ts";
@@ -105,7 +104,6 @@ export interface ClientSetup {
   readonly readsBackWrites?: true;
   /** Values of preloaded items by item name, for clients that use compare-and-set. */
   readonly found?: ReadonlyMap<string, Value>;
-  readonly modelVersion?: ModelVersion;
 }
 
 /**

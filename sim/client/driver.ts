@@ -1,6 +1,5 @@
 /** What clients know about a system, as its driver or SDK would. Plain data. */
 
-import type { ModelVersion } from "../kernel/model-version.ts";
 import type { LocalTime } from "../kernel/time.ts";
 import type { Consistency, Request, RequestId, Response } from "../parts/requests/operation.ts";
 import type { RetryPolicy } from "./retry-policy.ts";
@@ -43,8 +42,6 @@ export interface Driver {
      * read concern local". Omitted if the settings already choose the level of its reads.
      */
     readonly defaultLevel?: string;
-    /** Runs of an earlier release replay without the preference. */
-    readonly since?: ModelVersion;
   };
   /** Defaults to `plainRetries`. */
   readonly retries?: RetryPolicy;

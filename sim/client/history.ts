@@ -5,7 +5,6 @@
  * may still take effect.
  */
 
-import type { ModelVersion } from "../kernel/model-version.ts";
 import type { SimTime } from "../kernel/time.ts";
 import type { Condition, Value } from "../parts/requests/condition.ts";
 import type { ItemKey } from "../parts/requests/item-key.ts";
@@ -208,8 +207,6 @@ export interface History {
   /** Absent if the history was not recorded from a simulation. */
   readonly scopes?: OutageScopes;
   readonly indexDefinitions?: readonly IndexDefinition[];
-  /** Set only in a replay, whose checks must decide as they did in the stored run. */
-  readonly modelVersion?: ModelVersion;
 }
 
 /** What a checker must know about a secondary index to predict the results of its queries. */

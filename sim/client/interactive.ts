@@ -9,7 +9,6 @@
  * response. The outcome "info" means unknown.
  */
 
-import { predates } from "../kernel/model-version.ts";
 import type { Duration, LocalTime } from "../kernel/time.ts";
 import { itemName } from "../parts/requests/item-key.ts";
 import type { PartDone, RequestId, Response } from "../parts/requests/operation.ts";
@@ -62,7 +61,7 @@ export function onSessionResponse(
       session.skipped = (session.skipped ?? 0) + 1;
       return startThinkTime(session, effects);
     }
-    if (leavesTransactionOpen(state, response.reason)) abort(state, session, effects);
+    if (leavesTransactionOpen(response.reason)) abort(state, session, effects);
     const isUnknown = response.kind === "failed" && session.phase === "committing";
     endSession(state, session, isUnknown ? "info" : "fail", response.reason, effects);
   } else if (session.phase === "committing") {
@@ -80,10 +79,8 @@ export function onSessionResponse(
 }
 
 /** These errors can end only the statement, so the transaction keeps its locks until it is aborted. */
-const leavesTransactionOpen = ({ setup }: ClientState, error: string): boolean =>
-  error === "condition-failed" ||
-  ((error === "lock-timeout" || error === "query-canceled") &&
-    !predates(setup.modelVersion, "0.7.0"));
+const leavesTransactionOpen = (error: string): boolean =>
+  error === "condition-failed" || error === "lock-timeout" || error === "query-canceled";
 
 const nextStep = ({ call, parts, skipped = 0 }: Session): InteractiveStep | undefined =>
   call.steps[parts.length + skipped];

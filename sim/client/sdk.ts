@@ -3,7 +3,6 @@
  * system has SDK presets, from the SDK that `client.sdk` selects.
  */
 
-import { type ModelVersion, predates } from "../kernel/model-version.ts";
 import { seconds } from "../kernel/time.ts";
 import { resolveAliases } from "../parts/settings/resolve-aliases.ts";
 import { choice, defaults, type Settings, SettingValueError } from "../parts/settings/setting.ts";
@@ -45,7 +44,6 @@ export interface SdkOptions {
   readonly isChosen?: boolean;
   /** Replaces the driver's presets. */
   readonly presets?: SdkPresets["figures"] | undefined;
-  readonly modelVersion?: ModelVersion | undefined;
 }
 
 /** An SDK without this timeout must not inherit that of the SDK that it replaces. */
@@ -61,7 +59,7 @@ export function applyClientChanges(
   settings: ClientSettings,
   given: Partial<AliasedClientSettings> = {},
   policy = plainRetries,
-  { usesSdkTimeout = false, presets = policy.sdks?.figures, modelVersion }: SdkOptions = {},
+  { usesSdkTimeout = false, presets = policy.sdks?.figures }: SdkOptions = {},
 ): ClientSettings {
   const changes = mergeClientChanges(given);
   const { sdk } = changes;
@@ -82,7 +80,6 @@ export function applyClientChanges(
   const { retries } = settings;
   const timeout = (usesSdkTimeout ? preset.timeout : undefined) ?? settings.timeout;
   const retrySettings = { ...defaults(clientSettings), ...unlimitedWait, ...preset };
-  if (predates(modelVersion, "0.7.0")) retrySettings.connectionTimeout = seconds(0);
   return { ...settings, ...retrySettings, timeout, retries, ...changes };
 }
 

@@ -33,10 +33,7 @@ export class FaultDriver {
   private readonly machineFaults: MachineFaults;
   private readonly faults: ScheduledFault[] = [];
   private readonly machines: readonly Machine[];
-  private readonly options: Pick<
-    SimulationOptions,
-    "replaceFault" | "labelsEachFault" | "isLeader"
-  >;
+  private readonly options: Pick<SimulationOptions, "replaceFault" | "isLeader">;
   private meteredAt = 0;
 
   constructor(
@@ -44,13 +41,13 @@ export class FaultDriver {
     network: Network,
     machineFaults: MachineFaults,
     machines: readonly Machine[],
-    { faults, replaceFault, labelsEachFault, isLeader }: SimulationOptions,
+    { faults, replaceFault, isLeader }: SimulationOptions,
   ) {
     this.run = run;
     this.network = network;
     this.machineFaults = machineFaults;
     this.machines = machines;
-    this.options = { ...(replaceFault && { replaceFault }), labelsEachFault, isLeader };
+    this.options = { ...(replaceFault && { replaceFault }), isLeader };
     for (const fault of faults) this.add(fault);
   }
 
@@ -63,7 +60,7 @@ export class FaultDriver {
     const text = `${fault.name} ${fault.about}`;
     this.faults.push({
       fault,
-      label: this.options.labelsEachFault ? recorder.labels.add(text) : recorder.labels.of(text),
+      label: recorder.labels.add(text),
       random: draws?.faultStream(position, stream) ?? stream,
       begins: pending.add(Math.max(now, fault.from), eventKinds.faultBegins, index, noCause),
       ends: Number.isFinite(fault.until)

@@ -22,8 +22,6 @@ export interface SimulationOptions {
    * times but other targets, which takes its place.
    */
   readonly replaceFault?: (index: number) => Fault | undefined;
-  /** Equal faults do not share a trace label, so the fingerprint is the same with `replaceFault`. */
-  readonly labelsEachFault?: boolean | undefined;
   /** Tells which roles a step-down affects. By default, all do. */
   readonly isLeader?: ((role: AnyRole, state: unknown) => boolean) | undefined;
   /**

@@ -3,7 +3,6 @@
  * base class.
  */
 
-import type { ModelVersion } from "./model-version.ts";
 import type { Distribution } from "./random/distribution.ts";
 import type { Address, AnyRole } from "./role.ts";
 import type { Duration } from "./time.ts";
@@ -50,8 +49,6 @@ export interface Plan {
   readonly clients: number;
   /** The items to preload. Defaults to none. */
   readonly stored?: readonly Stored[];
-  /** Servers exchange heartbeats even if they share no data. Defaults to false. */
-  readonly fullMesh?: boolean | undefined;
   /** Proxies and consumers start as if they had long been running. Defaults to false. */
   readonly warmStart?: boolean | undefined;
   /** Varies the hashes of keys or the tokens of a ring. If omitted, they are the same in every run. */
@@ -73,8 +70,6 @@ export interface Plan {
   };
   /** In order of time. Defaults to none. */
   readonly membership?: readonly MembershipChange[] | undefined;
-  /** Set only in the replay of an earlier release. */
-  readonly modelVersion?: ModelVersion | undefined;
 }
 
 export interface Deployment {
@@ -130,8 +125,6 @@ export interface EffectiveSetting {
   readonly unused?: string;
   /** The real system's own names for the setting, which `with` accepts too. Omitted if none. */
   readonly native?: readonly string[];
-  /** Set if the setting exists only to restore the behavior of an earlier release. */
-  readonly isForCompatibility?: true;
 }
 
 export interface System {

@@ -1,4 +1,3 @@
-import type { ModelVersion } from "./model-version.ts";
 import type { Distribution } from "./random/distribution.ts";
 import type { Address, AnyMessage, AnyRole, Role } from "./role.ts";
 import type { Duration } from "./time.ts";
@@ -48,7 +47,6 @@ export interface NetworkSpec {
   readonly bandwidth?: number;
   /** If omitted, every message is a datagram, which faults can lose, duplicate and reorder. */
   readonly connections?: ConnectionSpec | undefined;
-  readonly modelVersion?: ModelVersion;
 }
 
 /** Makes roles communicate over TCP connections. */
@@ -58,8 +56,6 @@ export interface ConnectionSpec {
    * Defaults to Linux's 924.6 s. A role can override it with `connectionTimeout`.
    */
   readonly timeout?: Duration;
-  /** A restarted client loses each server's first direct response, as up to version 0.3.0. */
-  readonly halfOpenResponses?: boolean;
 }
 
 /** Assigns a role to a machine and an address. */

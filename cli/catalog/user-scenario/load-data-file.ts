@@ -9,7 +9,6 @@ import {
 } from "../../../scenarios/engine/overrides/variants.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { InputError } from "../../../scenarios/inputs/parsing.ts";
-import type { ReleaseAdapter } from "../../../scenarios/releases/adapters.ts";
 import type { TableReader } from "../../../scenarios/scenario-file/deployment/table.ts";
 import { EntryError } from "../../../scenarios/scenario-file/entry.ts";
 import type { FileNote } from "../../../scenarios/scenario-file/notes.ts";
@@ -26,13 +25,7 @@ import type { Io } from "../../terminal/io.ts";
 import { printable } from "../../terminal/printable.ts";
 import { readScenarioText } from "./scenario-text.ts";
 
-export interface LoadOptions
-  extends Partial<
-    Pick<
-      ReleaseAdapter,
-      "modelVersion" | "fileOptions" | "renameSystem" | "adaptSource" | "loadReleasedScenario"
-    >
-  > {
+export interface LoadOptions {
   /** The systems that will run, if the user chose them. */
   readonly systems?: readonly string[] | undefined;
   /** The values of `--set`. Those with a path replace values of a YAML or JSON file. */

@@ -16,7 +16,6 @@ import {
   type ScenarioInput,
   scenario,
 } from "../../../scenarios/engine/scenario.ts";
-import { type ModelVersion, predates } from "../../../sim/kernel/model-version.ts";
 import type { System } from "../../../sim/kernel/system.ts";
 import { oneOf } from "../../../sim/parts/text/nearest.ts";
 import { UsageError } from "../../process/usage-error.ts";
@@ -28,48 +27,34 @@ import { describeLoadError, describeUserCodeError } from "./user-code-error.ts";
  * scenario is named after the given path, so that printed commands can find it again.
  *
  * @param isFuzzed also turns a scenario into a generated one, named `fuzz:PATH`
- * @param modelVersion the release of a replayed run
  * @throws UsageError that describes the problem in the file and gives its line
  */
 export async function loadUserScenario(
   directory: string,
   path: string,
   isFuzzed = false,
-  modelVersion?: ModelVersion,
 ): Promise<Scenario> {
   const module = await importUserModule(directory, path);
   const name = isFuzzed ? `${fuzzPrefix}${path}` : path;
   const known = loaded.get(module) ?? new Map<string, Scenario>();
-  // Up to 0.8.0, the cases of `{ ...scenario, key }` silently kept their own values.
-  const ignoresChangedKeys = predates(modelVersion, "0.9.0");
-  const key = `${ignoresChangedKeys} ${name}`;
-  if (!known.has(key)) {
-    const target = findTarget(directory, path, module, ignoresChangedKeys);
+  if (!known.has(name)) {
+    const target = findTarget(directory, path, module);
     const isReady = !isFuzzed && !isGenerated(target);
-    known.set(key, isReady ? target : await toGeneratedScenario(directory, path, name, target));
+    known.set(name, isReady ? target : await toGeneratedScenario(directory, path, name, target));
     loaded.set(module, known);
   }
-  return known.get(key)!;
+  return known.get(name)!;
 }
 
 /** The runs of these targets are generated even without `fuzz`. */
 export const isGenerated = (target: CustomTarget): target is System | FuzzGenerator =>
   typeof target === "function" || isProtocol(target);
 
-/** For a replay of an earlier release. */
-export const loadCustomTarget = async (directory: string, path: string): Promise<CustomTarget> =>
-  findTarget(directory, path, await importUserModule(directory, path), true);
-
 /** The scenarios of each module, by name. A sweep looks up its scenario for every run. */
 const loaded = new WeakMap<object, Map<string, Scenario>>();
 
 /** Returns the default export, or else the only protocol that the file exports by name. */
-function findTarget(
-  directory: string,
-  path: string,
-  module: UserModule,
-  ignoresChangedKeys: boolean,
-): CustomTarget {
+function findTarget(directory: string, path: string, module: UserModule): CustomTarget {
   const protocols = Object.values(module).filter(isProtocol);
   const exported = getDefaultExport(module) ?? (protocols.length === 1 ? protocols[0] : undefined);
   if (isObject(exported) && "handle" in exported) {
@@ -82,7 +67,7 @@ function findTarget(
   const input = exported as ScenarioInput;
   const reason = findScenarioShapeError({ faults: [], ...input }, module);
   if (reason !== undefined) throw new UsageError(`${path} ${reason}`);
-  const build = () => (ignoresChangedKeys ? scenario(input) : acceptScenario(scenario(input)));
+  const build = () => acceptScenario(scenario(input));
   return { ...validateUserScenario(directory, path, build), name: path };
 }
 

@@ -1,10 +1,9 @@
 import type { LostUnsyncedWrites } from "../../../sim/faults/lost-unsynced-writes.ts";
-import { type FaultSpec, stopsMachine } from "../../../sim/faults/schedule.ts";
-import { predates } from "../../../sim/kernel/model-version.ts";
+import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { ms } from "../../../sim/kernel/time.ts";
 import type { RunConditions } from "../../contracts/guarantee.ts";
 
-export type DiskConditions = Pick<RunConditions, "faults" | "falseFlushes" | "modelVersion">;
+export type DiskConditions = Pick<RunConditions, "faults" | "falseFlushes">;
 
 const isLyingDisk = (fault: FaultSpec): fault is LostUnsyncedWrites =>
   fault.kind === "lost-unsynced-writes" && fault.confirmedToo;
@@ -16,11 +15,9 @@ const hasLostWrites = (disk: LostUnsyncedWrites, { falseFlushes = [] }: DiskCond
       isLost && machine === disk.machine && from <= disk.until && disk.from <= until!,
   );
 
-/** Lists the faults that lost flushed writes. Up to 0.6.0, every lying disk counted. */
+/** Lists the faults that lost flushed writes. */
 export const listLossyDisks = (run: DiskConditions): LostUnsyncedWrites[] =>
-  run.faults
-    .filter(isLyingDisk)
-    .filter((disk) => predates(run.modelVersion, "0.7.0") || hasLostWrites(disk, run));
+  run.faults.filter(isLyingDisk).filter((disk) => hasLostWrites(disk, run));
 
 /** Lists the machines that were wiped or lost flushed writes. */
 export function listDamagedMachines(run: DiskConditions): string[] {
@@ -33,35 +30,14 @@ export function listDamagedMachines(run: DiskConditions): string[] {
  * Returns a reason to skip a guarantee if a crash lost writes that a disk had reported as flushed
  * (`confirmedToo`). This applies to protocols that trust a completed flush.
  */
-export function explainLyingDisk(
-  run: DiskConditions & Pick<RunConditions, "machines">,
-): string | undefined {
-  const disk = listLossyDisks(run).find(
-    (each) => !predates(run.modelVersion, "0.7.0") || crashesDuring(each, run),
-  );
+export function explainLyingDisk(run: DiskConditions): string | undefined {
+  const [disk] = listLossyDisks(run);
   return disk && `the disk of ${disk.machine} lost writes that it had reported as flushed`;
-}
-
-function crashesDuring(
-  disk: LostUnsyncedWrites,
-  { faults, machines }: Pick<RunConditions, "faults" | "machines">,
-): boolean {
-  const zone = machines.find(({ name }) => name === disk.machine)?.zone;
-  return faults.some(
-    (fault) =>
-      (fault.kind === "zone-outage"
-        ? fault.zone === zone
-        : stopsMachine(fault) && fault.machine === disk.machine) &&
-      fault.from >= disk.from &&
-      fault.from <= disk.until,
-  );
 }
 
 /** Returns a reason if a disk held a falsely flushed record at `time`, or had lost one by then. */
 export function explainFalseFlushes(run: DiskConditions, time = 0): string | undefined {
-  const disk = predates(run.modelVersion, "0.7.0")
-    ? run.faults.find(isLyingDisk)
-    : run.falseFlushes?.find(({ until = time, isLost }) => isLost || until >= time);
+  const disk = run.falseFlushes?.find(({ until = time, isLost }) => isLost || until >= time);
   return disk && `the disk of ${disk.machine} reported writes as flushed before they were durable`;
 }
 

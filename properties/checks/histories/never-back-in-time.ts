@@ -1,5 +1,4 @@
 import type { History, Operation } from "../../../sim/client/history.ts";
-import { predates } from "../../../sim/kernel/model-version.ts";
 import { toSeconds } from "../../../sim/kernel/time.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
 import {
@@ -127,7 +126,6 @@ function checkReads(
 
 /** A missing item has no version, but is older than the client's own write. */
 function listReadsWithoutOwnItem(history: History, type: ReadType): readonly Operation[] {
-  if (predates(history.modelVersion, "0.7.0")) return [];
   const gets = checkStaleReads(history).stale.filter(({ missing }) => missing === "own");
   const pages = checkQueries(history, history.indexDefinitions ?? []).missing.filter(
     ({ own }) => own > 0,

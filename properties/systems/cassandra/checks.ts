@@ -8,7 +8,6 @@ import { readLevels } from "../../../sim/systems/cassandra/levels.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
 import { getReplicas } from "../../../sim/systems/cassandra/placement.ts";
 import type { Row, Share } from "../../../sim/systems/cassandra/rows.ts";
-import { predatesMeasurements } from "../../../sim/systems/cassandra/state.ts";
 import { recordDiskBacklog } from "../../checks/exemptions/disk-backlog.ts";
 import { boundClockSkew } from "../../checks/exemptions/reordered-writes.ts";
 import { maxStamps } from "../../conflict-examples/key-history.ts";
@@ -188,7 +187,7 @@ export const cassandraChecks: SystemChecks = withEstimatedDeadlines({
   hidesCounterValues: true,
   readFinalState,
   timing: cassandraTiming,
-  measureBacklog: (world) => (predatesMeasurements(getTracker(world)) ? 0 : countHints(world)),
+  measureBacklog: (world) => countHints(world),
   recorders: (loadEnds, permanent) => [
     recordCassandra(),
     recordDiskBacklog(node),

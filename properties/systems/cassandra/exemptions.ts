@@ -9,12 +9,10 @@
  */
 
 import { isWrite, type Operation } from "../../../sim/client/history.ts";
-import { predates } from "../../../sim/kernel/model-version.ts";
 import type { SimTime } from "../../../sim/kernel/time.ts";
 import type { RequestId } from "../../../sim/parts/requests/operation.ts";
 import { formatDuration } from "../../../sim/parts/text/duration-text.ts";
 import type { Config } from "../../../sim/systems/cassandra/settings.ts";
-import { addReleasedBacklog, getReleasedSkew } from "../../checks/exemptions/released-delays.ts";
 import {
   boundClockSkew,
   delayCompletion,
@@ -250,9 +248,7 @@ export function explainStaleReads(run: RunConditions): string | undefined {
  */
 function computeHintTime(run: RunConditions): number {
   const config = getConfig(run);
-  const timeToClosedFile = predates(run.modelVersion, "0.8.0")
-    ? 0
-    : config.hintFlushPeriod + config.hintDeliveryInterval;
+  const timeToClosedFile = config.hintFlushPeriod + config.hintDeliveryInterval;
   return (
     timeToClosedFile +
     computeRecoveryTime(config) +
@@ -309,10 +305,7 @@ export function explainDivergence(run: RunConditions): string | undefined {
 
 export function getConvergenceDueTime(run: RunConditions): number {
   const config = getConfig(run);
-  const from = addReleasedBacklog(
-    run,
-    Math.max(run.progressedAt, getTracker(run.world).ring.changedAt),
-  );
+  const from = Math.max(run.progressedAt, getTracker(run.world).ring.changedAt);
   if (!mayHaveMissedWrites(run)) return from + computeRecoveryTime(config);
   const { hintTime, repairTime } = computeHealingTimes(run);
   const replayTime = run.marks.has("batch-replayed") ? computeReplayTime(config) : 0;
@@ -342,8 +335,7 @@ export function explainUnavailability(run: RunConditions): string | undefined {
 }
 
 export const getReplayDueTime = (run: RunConditions): number =>
-  addReleasedBacklog(run, run.loadEnds) + computeReplayTime(getConfig(run)) + getReleasedSkew(run);
+  run.loadEnds + computeReplayTime(getConfig(run)) + 0;
 
 export const getTimeoutDueTime = (run: RunConditions): number =>
-  addReleasedBacklog(run, run.loadEnds) +
-  Math.max(computeRecoveryTime(getConfig(run)), getReleasedSkew(run));
+  run.loadEnds + Math.max(computeRecoveryTime(getConfig(run)), 0);

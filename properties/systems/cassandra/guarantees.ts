@@ -1,11 +1,9 @@
 /** Cassandra's guarantees for a whole run. The invariants check each request at its own consistency level. */
 
 import { isWrite, type Operation } from "../../../sim/client/history.ts";
-import { predates } from "../../../sim/kernel/model-version.ts";
 import { clientDriver } from "../../../sim/systems/cassandra/driver/client-driver.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
 import { exemptEachItem, toItemLoss } from "../../checks/exemptions/item-exemptions.ts";
-import { addReleasedBacklog } from "../../checks/exemptions/released-delays.ts";
 import { acknowledgedWritesSurvive } from "../../checks/histories/acknowledged-writes-survive.ts";
 import { linearizable } from "../../checks/histories/linearizable.ts";
 import { noLostUpdates } from "../../checks/histories/no-lost-updates.ts";
@@ -149,7 +147,6 @@ export const cassandraGuarantees: readonly Guarantee[] = [
     scope:
       "Applies to runs in which replicas need not converge, under all faults except clock skew near the request timeout.",
     isRelevant: (run) =>
-      !predates(run.modelVersion, "0.8.0") &&
       (run.marks.has("hint-kept") || countOpenWrites(run.world) > 0) &&
       explainDivergence(run) !== undefined,
     exemption: explainClockExpiry,
@@ -188,7 +185,7 @@ function getServiceDueTime(run: RunConditions): number {
   const hasRestart = run.world.instancesOf(node).some(({ starts }) => starts > 1);
   const startupTime = hasRestart ? config.gossipSettleRounds * config.gossipInterval : 0;
   const healed = getHealingTime(run) + startupTime;
-  const recovered = addReleasedBacklog(run, healed) + computeRecoveryTime(config);
+  const recovered = healed + computeRecoveryTime(config);
   if (run.marks.has("driver-disconnected")) return recovered + computeReconnectTime(config, healed);
   return mayHaveOnlyBrokenConnections(run)
     ? recovered + config.heartbeatInterval + computeReconnectTime(config, 0)

@@ -7,7 +7,7 @@ import { connectionSettings } from "../../../sim/systems/cassandra/connection-se
 import { node } from "../../../sim/systems/cassandra/node.ts";
 import { getReplicas } from "../../../sim/systems/cassandra/placement.ts";
 import { hasRingChanges } from "../../../sim/systems/cassandra/ring-status.ts";
-import { type NodeState, predatesMeasurements } from "../../../sim/systems/cassandra/state.ts";
+import type { NodeState } from "../../../sim/systems/cassandra/state.ts";
 import type { World } from "../../contracts/property.ts";
 import type { Recorder } from "../../contracts/system-checks.ts";
 import { KeyCount } from "../../recorders/key-count.ts";
@@ -105,7 +105,7 @@ function failedMostlyByChoiceOfNode(attempts: readonly Operation[], state: NodeS
 
 /** Counts the hints that a node had when it stopped, but did not recover. */
 function countLostHints(stopped: NodeState | undefined, started: NodeState): number {
-  if (stopped === undefined || predatesMeasurements(started)) return 0;
+  if (stopped === undefined) return 0;
   let count = 0;
   for (const [to, hints] of stopped.hints)
     for (const id of hints.keys()) if (!started.hints.get(to)?.has(id)) count += 1;

@@ -7,7 +7,7 @@ import type { Address } from "../../../sim/kernel/role.ts";
 import { subscribe } from "../../../sim/kernel/subscription.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
 import type { Row } from "../../../sim/systems/cassandra/rows.ts";
-import { type NodeState, predatesMeasurements } from "../../../sim/systems/cassandra/state.ts";
+import type { NodeState } from "../../../sim/systems/cassandra/state.ts";
 import type { World } from "../../contracts/property.ts";
 import type { Recorder } from "../../contracts/system-checks.ts";
 import { qualifyKey } from "./tracking/request-terms.ts";
@@ -42,7 +42,7 @@ export function recordSettledRows(loadEnds: number): Recorder {
         if (roleStep?.event?.kind !== "message") return;
         const [{ message }, { state }] = [roleStep.event, roleStep.actor];
         if (message.kind === "rows") return rowsByKey.clear();
-        if (message.kind !== "ask" || predatesMeasurements(state)) return;
+        if (message.kind !== "ask") return;
         if (message.request.kind !== "get") return rowsByKey.clear();
         const key = qualifyKey(message.request);
         if (state.setup.config.repairInterval > 0 || rowsByKey.has(key)) return;

@@ -15,7 +15,6 @@ import {
   type ItemLoss,
   keepFaultsOf,
 } from "../../checks/exemptions/item-exemptions.ts";
-import { addReleasedBacklog, getReleasedSkew } from "../../checks/exemptions/released-delays.ts";
 import {
   boundClockSkew,
   delayCompletion,
@@ -41,21 +40,16 @@ const explainLostFlushedWrites = (run: RunConditions): string | undefined =>
 /** The time by which the ring is known and all hints are delivered. */
 export function getRecoveryDueTime(run: RunConditions): number {
   const { config, machines, joinTimes } = getSetup(run);
-  const recovered = addReleasedBacklog(run, run.loadEnds) + dynamoTiming(run.settings).recovery;
+  const recovered = run.loadEnds + dynamoTiming(run.settings).recovery;
   if (!run.marks.has("ring-joined")) return recovered;
   const lastJoin = joinTimes ? Math.max(...Object.values(joinTimes)) : config.joinAfter;
-  const joinDelay = Math.max(0, lastJoin + getReleasedSkew(run) - run.loadEnds);
+  const joinDelay = Math.max(0, lastJoin + 0 - run.loadEnds);
   return recovered + joinDelay + computeGossipTime(config, machines.length);
 }
 
 /** Only 0.7.0 allowed for a final read that marks a healthy peer as failed. */
 export function getPeerRecoveryDueTime(run: RunConditions): number {
-  if (run.modelVersion !== "0.7.0") return getRecoveryDueTime(run);
-  const failedAt = run.lastMarked.get("peer-failed");
-  const { peerProbeInterval, peerTimeout } = getSetup(run).config;
-  const probedAt =
-    Math.min(failedAt ?? -Infinity, run.plannedEnd) + peerProbeInterval + peerTimeout;
-  return Math.max(getRecoveryDueTime(run), probedAt);
+  return getRecoveryDueTime(run);
 }
 
 const mayHaveMissedWrites = ({ faults, marks }: RunConditions): boolean =>

@@ -3,7 +3,6 @@
 import { getIncrementWeight } from "../../../sim/client/workload/mix.ts";
 import { isRecorded, type Workload } from "../../../sim/client/workload/workload.ts";
 import { exemptEachItem, toItemLoss } from "../../checks/exemptions/item-exemptions.ts";
-import { addReleasedBacklog } from "../../checks/exemptions/released-delays.ts";
 import { acknowledgedWritesSurvive } from "../../checks/histories/acknowledged-writes-survive.ts";
 import { noStaleGets } from "../../checks/histories/no-stale-reads.ts";
 import { recoversAfterHealing } from "../../checks/histories/recovers-after-healing.ts";
@@ -100,8 +99,7 @@ export const dynamoGuarantees: readonly Guarantee[] = [
     kind: "recovery",
     property: recoversAfterHealing,
     scope: "Holds for any R and W, under all faults.",
-    dueAt: (run) =>
-      addReleasedBacklog(run, getHealingTime(run)) + dynamoTiming(run.settings).recovery,
+    dueAt: (run) => getHealingTime(run) + dynamoTiming(run.settings).recovery,
   },
   dynamoProgress,
 ];

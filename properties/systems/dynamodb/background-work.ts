@@ -3,7 +3,6 @@
  * how long a run waits for the system to converge. A mark is a named event that a role reports.
  */
 
-import { predates } from "../../../sim/kernel/model-version.ts";
 import { minutes, type SimTime, seconds, toSeconds } from "../../../sim/kernel/time.ts";
 import { visitBetween } from "../../../sim/parts/collections/ordered-map.ts";
 import { recordAt } from "../../../sim/parts/replication/replicated-log.ts";
@@ -58,10 +57,10 @@ export function getConvergenceDueTime(run: RunConditions): number {
   // A Region without a leader also rejects replicated writes, but they do not wait for capacity.
   const isThrottled =
     findLastMarkTime(run, rejectionMarks) > loadEnds &&
-    (findLastMarkTime(run, throttleMarks) > loadEnds || run.usesEarlierWaits);
+    findLastMarkTime(run, throttleMarks) > loadEnds;
   const allowance = repairTime + (isThrottled ? maxThrottleTime : 0);
   const limit = Math.max(plannedEnd, progressedAt) + allowance;
-  const pause = run.usesEarlierWaits ? 0 : getLongestConsumerPause(world, progressedAt);
+  const pause = getLongestConsumerPause(world, progressedAt);
   return Math.max(progressedAt, Math.min(activeAt, limit)) + recovery + pause;
 }
 
@@ -91,7 +90,6 @@ function countMissingRecords(world: World): number {
   const groups = new Map<string | undefined, { last: number; members: number; total: number }>();
   for (const { state } of world.instancesOf(replica)) {
     const { committed, setup } = state;
-    if (predates(setup.config.modelVersion, "0.7.0")) return 0;
     const { last = 0, members = 0, total = 0 } = groups.get(setup.partition) ?? {};
     const group = {
       last: Math.max(last, committed),
@@ -106,7 +104,7 @@ function countMissingRecords(world: World): number {
 }
 
 /** Counts what replicas and GSIs lack, and the stream records that consumers have not processed. */
-export function measureBacklog(world: World, usesEarlierWaits = false): number {
+export function measureBacklog(world: World): number {
   let backlog = countMissingRecords(world);
   for (const { state } of world.instancesOf(streamConsumer)) {
     if (isStandingBy(state)) continue;
@@ -126,7 +124,7 @@ export function measureBacklog(world: World, usesEarlierWaits = false): number {
     }
     for (const { scan, backlog: unconfirmed } of state.propagating?.feeds ?? []) {
       // A throttled GSI confirms entries in any order, so its position can stand still as it drains.
-      if (!usesEarlierWaits) backlog += unconfirmed;
+      backlog += unconfirmed;
       backlog += scan?.underWay ?? 0;
       if (scan === undefined || scan.ended) continue;
       visitBetween(state.items, scan.next, state.range.to, () => {

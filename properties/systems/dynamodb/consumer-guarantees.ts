@@ -1,6 +1,5 @@
 /** What a stream consumer's route and function do and do not guarantee. */
 
-import { predates } from "../../../sim/kernel/model-version.ts";
 import type { World } from "../../../sim/kernel/observer.ts";
 import { routeLabels } from "../../../sim/parts/items/stream-vocabulary.ts";
 import { streamConsumer } from "../../../sim/systems/dynamodb/streams/consumer/consumer.ts";
@@ -99,22 +98,10 @@ export function listOpenCounts({ setup }: Readonly<ConsumerState>): readonly str
   ].filter((name) => name !== false);
 }
 
-export function limitedConsumers({
-  world,
-  settings,
-  modelVersion,
-}: RunConditions): string | undefined {
-  const all = listConsumers(world);
-  const tables = all.map(({ setup }) => setup.spec.table);
-  const isShutOut =
-    predates(modelVersion, "0.9.0") &&
-    tables.some(
-      (table) => tables.filter((it) => it === table).length > Number(settings.maxReadersPerShard),
-    );
-  return (
-    all.map((each) => explainBug(each) ?? explainMismatch(each)).find(Boolean) ??
-    (isShutOut ? "a stream has more consumers than a shard serves" : undefined)
-  );
+export function limitedConsumers({ world }: RunConditions): string | undefined {
+  return listConsumers(world)
+    .map((each) => explainBug(each) ?? explainMismatch(each))
+    .find(Boolean);
 }
 
 /** Returns the reason for each check or metric that a consumer of this run does not guarantee. */

@@ -7,7 +7,6 @@
 import { precedes } from "../../../sim/client/event-order.ts";
 import type { Operation } from "../../../sim/client/history.ts";
 import { isWrite } from "../../../sim/client/history.ts";
-import { predates } from "../../../sim/kernel/model-version.ts";
 import { groupBy } from "../../../sim/parts/collections/group-by.ts";
 import { listSortedEntries } from "../../../sim/parts/collections/ordered-map.ts";
 import { getBallotRound } from "../../../sim/parts/replication/ballot.ts";
@@ -54,8 +53,7 @@ const hadFailover = ({ world }: RunConditions): boolean =>
 
 export const unsafeQuorum: Exemption = (run) => {
   const isExposed = weakWrites(run) !== undefined && run.faults.length > 0;
-  if (isExposed && (predates(run.modelVersion, "0.7.0") || hadFailover(run)))
-    return weakWrites(run);
+  if (isExposed && hadFailover(run)) return weakWrites(run);
   const disk = listLossyDisks(run).find(({ machine }) => machine.startsWith("storage-"));
   return disk && `the disk of ${disk.machine} loses writes that it reported as flushed`;
 };
@@ -117,9 +115,7 @@ export const drainedGroup: Exemption = ({ world }) => {
  * one copy of a consumer's state and of the archive, and at least two of a stream record.
  */
 export const lostOnlyCopy: Exemption = (run) => {
-  const replicated = predates(run.modelVersion, "0.7.0")
-    ? /^storage-/
-    : /^(storage|streams|replicator)-/;
+  const replicated = /^(storage|streams|replicator)-/;
   const machine = listDamagedMachines(run).find((name) => !replicated.test(name));
   if (machine !== undefined) return `${machine} lost its disk, which is not replicated`;
   return explainLostShards(run);
@@ -161,7 +157,7 @@ export const explainLoss: Exemption = (run, all) => {
 
 /** A parent that has forgotten a split accepts later writes to the keys of its child. */
 function explainLostSplit(run: RunConditions): string | undefined {
-  if (!run.marks.has("split-applied") || predates(run.modelVersion, "0.7.0")) return undefined;
+  if (!run.marks.has("split-applied")) return undefined;
   const splitAt = run.lastMarked.get("split-applied")!;
   const faults = listLossyDisks(run).filter(({ from }) => from <= splitAt);
   return faults[0] && `the disk of ${faults[0].machine} may have lost the record of a split`;

@@ -39,7 +39,7 @@ import {
   weakWrites,
 } from "./exemptions.ts";
 import { consumersCaughtUp } from "./finals/consumers-caught-up.ts";
-import { createExpiryCheck, expiredItemsAreGone } from "./finals/expired-items-are-gone.ts";
+import { expiredItemsAreGone } from "./finals/expired-items-are-gone.ts";
 import { groupsRecover } from "./finals/groups-recover.ts";
 import { indexesConverge } from "./finals/indexes-converge.ts";
 import { logArchiveIsComplete } from "./finals/log-archive-is-complete.ts";
@@ -50,12 +50,6 @@ import { replicationGroupsCoverAllKeys } from "./finals/replication-groups-cover
 import { routesConverge } from "./finals/routes-converge.ts";
 import { streamConsumersMatchTables } from "./finals/stream-consumers-match-tables.ts";
 import { dynamodbProgress } from "./progress.ts";
-import {
-  findPostponedRecovery,
-  releasedBlockedReads,
-  releasedLateGroup,
-  releasedLateReplica,
-} from "./released-exemptions.ts";
 
 /** True if the run has a cluster of storage nodes rather than a single replication group. */
 const isFleet = ({ world }: RunConditions): boolean => world.instancesOf(storageNode).length > 0;
@@ -110,7 +104,7 @@ const healedScope =
 
 const afterHealing = {
   scope: healedScope,
-  exemption: anyOf(recoveryExemption, releasedLateReplica),
+  exemption: recoveryExemption,
   dueAt: getConvergenceDueTime,
 };
 
@@ -167,13 +161,13 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
       "Applies to archived logs, under any faults except disks that lose flushed writes and the loss of the archive.",
     isRelevant: ({ world }) =>
       world.instancesOf(archive).some(({ state }) => state.segments.size > 0),
-    exemption: anyOf(unsafeQuorum, lostOnlyCopy, releasedLateReplica),
+    exemption: anyOf(unsafeQuorum, lostOnlyCopy),
   },
   {
     kind: "recovery",
     property: recoversAfterHealing,
     scope: healedScope,
-    exemption: anyOf(recoveryExemption, releasedLateGroup, releasedBlockedReads),
+    exemption: recoveryExemption,
   },
   { kind: "recovery", property: groupsRecover, ...afterHealing },
   {
@@ -204,7 +198,7 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     property: indexesConverge,
     scope: `GSIs; ${healedScope}`,
     isRelevant: hasTable(({ indexes = [] }) => indexes.some(isGlobal)),
-    exemption: anyOf(recoveryExemption, releasedLateGroup),
+    exemption: recoveryExemption,
     dueAt: getConvergenceDueTime,
   },
   {
@@ -213,11 +207,7 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     scope: `Applies to global tables. It holds ${healedScope}.`,
     isRelevant: hasGlobalTable,
     exemption: anyOf(recoveryExemption, lostOnlyCopy, expiredRecords),
-    dueAt: (run) =>
-      Math.max(
-        getConvergenceDueTime(run),
-        run.modelVersion === "0.7.0" ? findPostponedRecovery(run) : 0,
-      ),
+    dueAt: getConvergenceDueTime,
     // Final reads that did not wait would take a write that is still on its way for a lost one.
     precedesFinalReads: true,
   },
@@ -227,13 +217,7 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     scope: `Applies to correct, idempotent consumers that discard no record, and to any copy that gets its changes in order. It holds ${healedScope}.`,
     isRelevant: ({ world }) =>
       world.instancesOf(streamConsumer).some(({ state }) => state.setup.replication === undefined),
-    exemption: anyOf(
-      recoveryExemption,
-      releasedLateGroup,
-      lostOnlyCopy,
-      expiredRecords,
-      limitedConsumers,
-    ),
+    exemption: anyOf(recoveryExemption, lostOnlyCopy, expiredRecords, limitedConsumers),
     dueAt: getConvergenceDueTime,
     covers: ["consumers-caught-up"],
   },
@@ -242,20 +226,12 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     property: consumersCaughtUp,
     scope: `Checked if a consumer need not match its table. It holds ${healedScope}.`,
     isRelevant: hasInexactConsumer,
-    exemption: anyOf(
-      recoveryExemption,
-      releasedLateGroup,
-      lostOnlyCopy,
-      expiredRecords,
-      faultyConsumers,
-    ),
+    exemption: anyOf(recoveryExemption, lostOnlyCopy, expiredRecords, faultyConsumers),
     dueAt: getConvergenceDueTime,
   },
   {
     kind: "convergence",
     property: expiredItemsAreGone,
-    withHints: ({ modelVersion }) =>
-      modelVersion ? createExpiryCheck(modelVersion) : expiredItemsAreGone,
     scope: `Applies to tables with TTL. It holds ${healedScope}.`,
     isRelevant: hasTable(({ expiry }) => expiry !== undefined),
     exemption: anyOf(unsafeQuorum, lostGroup, drainedGroup),

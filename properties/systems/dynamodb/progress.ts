@@ -1,4 +1,3 @@
-import { predates } from "../../../sim/kernel/model-version.ts";
 import type { Address } from "../../../sim/kernel/role.ts";
 import type { KeyRange } from "../../../sim/parts/items/key-range.ts";
 import { itemKey } from "../../../sim/parts/items/primary-key.ts";
@@ -12,7 +11,6 @@ import type { ReplicaState } from "../../../sim/systems/dynamodb/replication-gro
 import { loadBalancer } from "../../../sim/systems/dynamodb/request-path/load-balancer.ts";
 import { metadataServer } from "../../../sim/systems/dynamodb/request-path/metadata-service.ts";
 import { requestRouter } from "../../../sim/systems/dynamodb/request-path/request-router.ts";
-import { findShardServer } from "../../../sim/systems/dynamodb/streams/shard-placement.ts";
 import { streamServer } from "../../../sim/systems/dynamodb/streams/stream-server.ts";
 import { soleTable } from "../../../sim/systems/dynamodb/tables.ts";
 import { listDamagedMachines } from "../../checks/exemptions/disk-exemptions.ts";
@@ -104,7 +102,6 @@ export const dynamodbProgress = defineProgressGuarantee({
 function canPublish(run: RunConditions, core: ReadonlySet<string>, state: Readonly<ReplicaState>) {
   const { partition = "", derived } = state.setup;
   const { streams } = derived!;
-  if (predates(run.modelVersion, "0.7.0")) return core.has(findShardServer(partition, streams));
   const servers = streams.filter((server) => core.has(server));
   // After the loss of a disk, the only copy of a published record can be outside the core.
   const hasRecords = (server: Address) =>
@@ -126,10 +123,10 @@ function listRoutes({ world }: RunConditions, core: ReadonlySet<string>, links: 
       routes.add(address);
   }
   for (const { address, machine, state } of world.instancesOf(loadBalancer)) {
-    const { near, far, config } = state.setup;
+    const { near, far } = state.setup;
     // A router passes its health check even if it cannot reach the storage nodes.
     const targets = [near, far]
-      .map((all) => all.filter((each) => !config.healthChecks || links.connects(machine, each)))
+      .map((all) => all.filter((each) => links.connects(machine, each)))
       .find((all) => all.length > 0);
     if (targets?.every((each) => routes.has(each))) routes.add(address);
   }

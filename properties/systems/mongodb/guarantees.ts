@@ -2,8 +2,6 @@
 
 import { isWrite, type Operation } from "../../../sim/client/history.ts";
 import { stopsMachine } from "../../../sim/faults/schedule.ts";
-import { predates } from "../../../sim/kernel/model-version.ts";
-import { seconds } from "../../../sim/kernel/time.ts";
 import { clientDriver } from "../../../sim/systems/mongodb/driver/client-driver.ts";
 import { member } from "../../../sim/systems/mongodb/member.ts";
 import { explainLyingDisk } from "../../checks/exemptions/disk-exemptions.ts";
@@ -216,24 +214,11 @@ function explainBrokenSession(run: RunConditions): string | undefined {
 
 function explainNoRecovery(run: RunConditions): string | undefined {
   const { world, marks, settings, faults } = run;
-  // Releases up to 0.7.0 also excused states that end by themselves.
-  const excusesDelays = predates(run.modelVersion, "0.8.0");
   if (marks.has("rollback-refused"))
     return "a rollback exceeded rollbackTimeLimit and needs an operator";
   for (const set of groupReplicaSets(world).values()) {
     const states = set.map(({ state }) => state);
     const withData = states.filter(({ spec }) => !spec.isArbiter);
-    const isSteppingDown = states.some(
-      ({ primaryState, at }) =>
-        primaryState?.handingOverSince !== undefined &&
-        at - primaryState.handingOverSince < seconds(10),
-    );
-    if (
-      excusesDelays &&
-      isSteppingDown &&
-      states.filter(({ spec }) => spec.priority > 0).length === 1
-    )
-      return "a step-down without an electable secondary blocks writes for 10 s";
     const empty = withData.filter(({ role, last }) => role === "initial-sync" && last === 0);
     if (
       isWriteMajority(
@@ -246,12 +231,7 @@ function explainNoRecovery(run: RunConditions): string | undefined {
     if (settings.chaining === "on" || states.some(({ primaryState }) => primaryState !== undefined))
       continue;
     const newest = Math.max(...states.map(({ last }) => last));
-    if (
-      !states.some(
-        ({ spec, last, at, quietUntil }) =>
-          last === newest && spec.priority > 0 && (!excusesDelays || at >= quietUntil),
-      )
-    ) {
+    if (!states.some(({ spec, last }) => last === newest && spec.priority > 0)) {
       return "with chaining off, no electable member can fetch the newest writes from a secondary";
     }
   }

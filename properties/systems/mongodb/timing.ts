@@ -1,8 +1,7 @@
 /** How long MongoDB may take to fail over and to recover. */
 
-import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
+import { type Duration, ms } from "../../../sim/kernel/time.ts";
 import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
-import { addReleasedFlushes } from "../../checks/exemptions/released-delays.ts";
 import type { RunConditions, SettingValues } from "../../contracts/guarantee.ts";
 import type { Timing } from "../../contracts/timing.ts";
 
@@ -40,16 +39,7 @@ export function getDueTime(run: RunConditions, from: number): number {
   const shutdowns = faults.flatMap((fault) =>
     fault.kind === "restart" ? fault.from + shutdown : [],
   );
-  return Math.max(addReleasedFlushes(run, from), ...shutdowns) + mongodbTiming(settings).recovery;
+  return Math.max(from, ...shutdowns) + mongodbTiming(settings).recovery;
 }
 
-/** The default of `secondaryCatchUpPeriodSecs` in replSetStepDown. */
-const catchUpPeriod = seconds(10);
-
-/** Only 0.7.0 allowed for a step-down that finds no successor and blocks writes for a while. */
-export function getConvergenceDueTime(run: RunConditions): number {
-  const stepDowns = (run.modelVersion === "0.7.0" ? run.faults : []).flatMap((fault) =>
-    fault.kind === "step-down" ? fault.from + catchUpPeriod : [],
-  );
-  return getDueTime(run, Math.max(run.loadEnds, ...stepDowns));
-}
+export const getConvergenceDueTime = (run: RunConditions): number => getDueTime(run, run.loadEnds);

@@ -11,7 +11,6 @@ import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import { server } from "../../../sim/systems/relational/server.ts";
 import { explainLyingDisk } from "../../checks/exemptions/disk-exemptions.ts";
 import { dropEarlierDiskFaults, exemptEachItem } from "../../checks/exemptions/item-exemptions.ts";
-import { addReleasedFlushes } from "../../checks/exemptions/released-delays.ts";
 import { acknowledgedWritesSurvive } from "../../checks/histories/acknowledged-writes-survive.ts";
 import { linearizable, linearizableGivenLog } from "../../checks/histories/linearizable.ts";
 import { recoversAfterHealing } from "../../checks/histories/recovers-after-healing.ts";
@@ -143,7 +142,7 @@ export const relationalGuarantees: readonly Guarantee[] = [
     property: relationalServersConverge,
     scope: healingScope,
     exemption: explainNoRecovery,
-    dueAt: (run) => getDueTime(run, Math.max(run.loadEnds, findPostponedReplay(run))),
+    dueAt: (run) => getDueTime(run, run.loadEnds),
   },
   {
     kind: "recovery",
@@ -163,14 +162,7 @@ export const relationalGuarantees: readonly Guarantee[] = [
 ];
 
 const getDueTime = (run: RunConditions, from: number): number =>
-  addReleasedFlushes(run, from) + relationalTiming(run.settings).recovery;
-
-/** Only 0.7.0 allowed for a clock step that postpones a delayed standby's replay. */
-function findPostponedReplay({ faults, settings, modelVersion }: RunConditions): number {
-  if (modelVersion !== "0.7.0" || parseDuration(settings.applyDelay!) === 0) return 0;
-  const ends = faults.flatMap((each) => (each.kind === "clock-jump" ? each.from - each.by : []));
-  return Math.max(0, ...ends);
-}
+  from + relationalTiming(run.settings).recovery;
 
 /** True if there was a promotion after the initial one. A restart of the primary is one too. */
 const hadFailover = ({ marks }: RunConditions): boolean => (marks.get("promoted") ?? 0) > 1;

@@ -80,11 +80,7 @@ export function customGenerator(
 }
 
 /** @param assumesClients keeps clients and their checks, as releases up to 0.4.0 did */
-export function createCaseGenerator(
-  template: Template,
-  chosen: Case,
-  assumesClients = false,
-): FuzzGenerator {
+export function createCaseGenerator(template: Template, chosen: Case): FuzzGenerator {
   const { topology, client, swarm, settle } = template;
   const { system, workload = template.workload, tenants = template.tenants ?? [] } = chosen;
   const workloadCount = Math.max(1, tenants.length + (workload === undefined ? 0 : 1));
@@ -105,7 +101,7 @@ export function createCaseGenerator(
     const calibration = calibrateWith({});
     const { hasHeartbeats } = calibration;
     const hasWorkload = workload !== undefined || tenants.length > 0;
-    const hasClients = assumesClients || (hasWorkload && !calibrateWith(changes).rejectsClients);
+    const hasClients = hasWorkload && !calibrateWith(changes).rejectsClients;
     const shape = variationStream ? drawRunShape(variationStream, hasHeartbeats) : largeRun;
     const failover = pick(
       random,

@@ -4,10 +4,7 @@ import { topologyPaths } from "./topology-changes.ts";
 import { type ScenarioOrigin, selectPaths } from "./variants.ts";
 
 /** Parses a scenario's file again. A modified copy has no entry, because its changes would be lost. */
-export const fileEditors = new WeakMap<
-  Scenario,
-  (edits: Variant["values"], keepsCaseValues?: boolean) => Promise<Scenario>
->();
+export const fileEditors = new WeakMap<Scenario, (edits: Variant["values"]) => Promise<Scenario>>();
 
 /** As `fileEditors`, for the scenarios whose databases are all loaded. */
 export const syncFileEditors = new WeakMap<Scenario, (edits: Variant["values"]) => Scenario>();
@@ -18,15 +15,11 @@ export const syncFileEditors = new WeakMap<Scenario, (edits: Variant["values"]) 
  */
 export const pathListers = new WeakMap<ScenarioOrigin, () => readonly string[]>();
 
-export async function editScenario(
-  scenario: Scenario,
-  changes: Variant["values"],
-  keepsCaseValues?: boolean,
-) {
+export async function editScenario(scenario: Scenario, changes: Variant["values"]) {
   const edits = selectPaths(changes, scenario.file);
   if (Object.keys(edits).length === 0) return scenario;
   const edit = fileEditors.get(scenario);
-  if (edit !== undefined) return edit(edits, keepsCaseValues);
+  if (edit !== undefined) return edit(edits);
   if (Object.keys(edits).every((path) => topologyPaths.includes(path))) return scenario;
   throw new RangeError(
     "a path works only in a scenario as buildScenario or parseScenario returned it",

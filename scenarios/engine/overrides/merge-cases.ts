@@ -7,7 +7,7 @@ import { groupBy } from "../../../sim/parts/collections/group-by.ts";
 import { hasName } from "../../../sim/parts/settings/setting.ts";
 import { answersQuestion } from "../runner/evaluate/answer.ts";
 import { formatCaseName } from "../runner/prepare/prepare.ts";
-import { findStrongReadCheck, getReadPreference } from "../runner/prepare/read-preference.ts";
+import { findStrongReadCheck } from "../runner/prepare/read-preference.ts";
 import type { Case, Scenario } from "../scenario.ts";
 import { addUnchecked } from "./own-expectations.ts";
 import { applySetupRule, classifySetup } from "./setup-rule.ts";
@@ -115,11 +115,10 @@ function describeSetup(scenario: Scenario, scenarioCase: Case, changed: readonly
 
 /** Lists for each workload whether a read preference can change its level. */
 function listOpenReads(scenario: Scenario, own: Case, changed: readonly string[]) {
-  const model = scenario.modelVersion;
-  const preference = getReadPreference(getSystemDriver(own.system), model);
+  const preference = getSystemDriver(own.system).readPreference;
   if (!preference || !(preference.value || changed.includes(preference.setting))) return [];
   const { workload = scenario.workload, tenants = scenario.tenants ?? [], expect } = own;
-  const isOpen = preference.defaultLevel !== undefined && !findStrongReadCheck(expect, model);
+  const isOpen = preference.defaultLevel !== undefined && !findStrongReadCheck(expect);
   return [workload, ...tenants.map((each) => each.workload)].map(
     (each) => isOpen && each !== undefined && hasDefaultReads(each),
   );

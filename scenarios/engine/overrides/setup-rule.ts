@@ -3,7 +3,6 @@
  * `controls`, and a demonstration's bounds describe only its default.
  */
 
-import { predates } from "../../../sim/kernel/model-version.ts";
 import { hasName } from "../../../sim/parts/settings/setting.ts";
 import { listAllSettings } from "../runner/prepare/client-settings.ts";
 import { type Case, mapScenario, type Scenario } from "../scenario.ts";
@@ -52,12 +51,12 @@ export function classifySetup(
  * counts. In a user's file, a setting counts only if a control lists its value.
  */
 export function applySetupRule(scenario: Scenario, changes: Changes = {}): Scenario {
-  const { isDemonstration, topic, file, modelVersion } = scenario;
-  if (!isDemonstration || predates(modelVersion, "0.7.0")) return scenario;
+  const { isDemonstration, topic, file } = scenario;
+  if (!isDemonstration) return scenario;
   const setup = classifySetup(scenario, changes);
   if (setup === "default") return scenario;
-  if (setup === "other" && topic === undefined && !predates(modelVersion, "0.8.0")) {
-    const released = predates(modelVersion, "0.9.0") ? expandControls(changes, file?.controls) : {};
+  if (setup === "other" && topic === undefined) {
+    const released = {};
     return markReplacedValues(scenario, released);
   }
   const hasOtherFaults = listSetupChanges(file, changes).some(([name]) => faultKeys.test(name));

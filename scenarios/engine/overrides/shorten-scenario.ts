@@ -86,7 +86,7 @@ export function truncateCase(scenarioCase: Case, scenario: Scenario, length: Dur
 /** A step that was planned for after the workload stays, as a plan may look that far ahead. */
 function selectCutOff(timeline: readonly TimelineEntry[], scenario: Scenario, length: Duration) {
   const durations = [scenario, ...scenario.cases].map(({ duration = 0 }) => duration);
-  const stepsEnd = scenario.keepsLateSteps ? 0 : Math.max(...durations);
+  const stepsEnd = Math.max(...durations);
   return timeline.filter(
     (each) => !each.isDisabled && each.at >= length && (!isStep(each) || each.at < stepsEnd),
   );

@@ -1,6 +1,5 @@
 /** Adds faults drawn from the seed to any scenario. See `decideExpectation` for the checks that stay on. */
 
-import { predates } from "../../../sim/kernel/model-version.ts";
 import type { Case, Scenario } from "../scenario-types.ts";
 import { type Change, isRequiredCase } from "./expectation-rule.ts";
 import { modifyCase } from "./modified-case.ts";
@@ -13,7 +12,7 @@ import { keepCases } from "./own-expectations.ts";
  */
 export function underRandomFaults(scenario: Scenario, intensity: number): Scenario {
   const { isRate: _, ...options } = scenario.swarm ?? {};
-  const own = predates(scenario.modelVersion, "0.9.0") ? scenario.swarm : options;
+  const own = options;
   return { ...withSoundCases(scenario), swarm: { ...own, intensity } };
 }
 

@@ -167,7 +167,7 @@ const keepPortableOverrides = (overrides: WorkloadOverrides): WorkloadOverrides 
   Object.fromEntries(Object.entries(overrides).filter(([name]) => !tableOnlyOverrides.has(name)));
 
 function overrideWorkload(
-  { name, keepsIndexReadLevels }: Scenario,
+  { name }: Scenario,
   workload: Workload,
   overrides: WorkloadOverrides,
   duration: Duration,
@@ -212,7 +212,7 @@ function overrideWorkload(
     ...(requests?.transactions === undefined ? {} : { transactions: requests.transactions }),
     ...(isResized ? computeKeyAndValueSizes(itemBytes ?? computeMaxItemSize(workload), base) : {}),
   };
-  if (reads === undefined || keepsIndexReadLevels) return changed;
+  if (reads === undefined) return changed;
   return applyReadLevelToIndexes(
     finalMix.conditionalIncrement ? { ...changed, incrementsUseReads: true } : changed,
   );

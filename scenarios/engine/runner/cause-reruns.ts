@@ -21,7 +21,7 @@ export function testCauses(
   { chosen, name, assembled, assembleWithout }: PreparedCase,
   result: CaseResult,
   selected: readonly Incident[],
-  { seed, endsAsPlanned }: Pick<CaseOptions, "seed" | "endsAsPlanned">,
+  { seed }: Pick<CaseOptions, "seed">,
 ): readonly Incident[] {
   const incidents = result.facts!.incidents!;
   const origins = groupByBand(assembled).map(([spec]) => assembled.origins!.get(spec!)!.index);
@@ -38,7 +38,6 @@ export function testCauses(
     const options = {
       ...resultOnly,
       seed: (seed ^ variation) >>> 0,
-      endsAsPlanned,
       maxEvents: eventBudget,
       listsEveryLag: true,
     };

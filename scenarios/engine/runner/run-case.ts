@@ -52,8 +52,6 @@ export interface CaseOptions {
   readonly skipsWindows?: boolean | undefined;
   readonly skipsMetrics?: boolean;
   readonly hashStates?: boolean;
-  /** Does not extend the run until the system has recovered, as in earlier releases. */
-  readonly endsAsPlanned?: boolean | undefined;
   readonly maxEvents: number | undefined;
   /** Temporary storage for a trace that is too large for memory. */
   readonly scratch: Scratch | undefined;
@@ -155,7 +153,7 @@ export function* startCase(
     world,
     marks: simulation.marks,
   });
-  const watch = new GuaranteeWatch(scenarioCase, assembled, observe, !options.endsAsPlanned);
+  const watch = new GuaranteeWatch(scenarioCase, assembled, observe, true);
   const { stopped, ending, workloadTraffic } = yield* runPhases(
     simulation,
     assembled,

@@ -13,10 +13,6 @@ export async function createPublishedSchema() {
     const system = await listed.load([]);
     for (const setting of listAllSettings(system)) {
       const { name, alias, native = [], meaning, value } = setting;
-      if (setting.isForCompatibility) {
-        aliases.settings.add(name);
-        continue;
-      }
       const section = name.startsWith(clientPrefix) ? meanings.client : meanings.settings;
       if (alias?.startsWith(clientPrefix)) aliases.client.add(removeClientPrefix(alias));
       else if (alias !== undefined) aliases.settings.add(alias);

@@ -9,7 +9,6 @@
  */
 
 import { type SystemUnderTest, underTest } from "../../../properties/contracts/system-checks.ts";
-import { predates } from "../../../sim/kernel/model-version.ts";
 import type { Zone } from "../../../sim/kernel/system.ts";
 import { minutes, seconds } from "../../../sim/kernel/time.ts";
 import { configure } from "../../../sim/systems/dynamodb/config.ts";
@@ -65,11 +64,11 @@ function buildFleet(
   // `fleet` checks the table against the quotas, so they cannot wait for the other settings.
   const quotaSettings = parseDynamoDbSettings(configure(), pickQuotas(changes));
   const { tableQuota, accountQuota } = configure(quotaSettings);
-  return withReplaceableSteps(({ table: plannedTable = table, drains, modelVersion }) =>
+  return withReplaceableSteps(({ table: plannedTable = table, drains }) =>
     fleet({
-      tables: [buildTableSpec(asReleased(plannedTable, modelVersion), itemBytes)],
+      tables: [buildTableSpec(plannedTable, itemBytes)],
       changes: listTableChanges(omitDisabledChanges(plannedTable)),
-      consumers: createStreamConsumers(asReleased(table, modelVersion), topology.zones[0]!.name),
+      consumers: createStreamConsumers(table, topology.zones[0]!.name),
       ...(table.transactions && { transactions: true }),
       // A write with multi-Region strong consistency waits for another Region.
       ...(table.strong && crossRegionTimeouts),
@@ -83,17 +82,9 @@ function buildFleet(
   );
 }
 
-/** Up to version 0.8.0, a table file's mappings and Kinesis destination were ignored. */
-function asReleased(table: DeployedTable, modelVersion: StepPlan["modelVersion"]): DeployedTable {
-  const { consumers: _, kinesis: __, ...earlier } = table;
-  if (!predates(modelVersion, "0.9.0")) return table;
-  return table.reader ? { stream: "new-and-old-images", ...earlier } : earlier;
-}
-
 /**
  * The runner repeats a run with some steps disabled, to find which one caused a problem. Steps are
- * built into a system, so the returned system is built again if a plan has its own steps, or
- * replays an earlier release.
+ * built into a system, so the returned system is built again if a plan has its own steps.
  */
 export function withReplaceableSteps(
   buildWithSteps: (steps: Partial<StepPlan>) => SystemUnderTest,
@@ -102,7 +93,7 @@ export function withReplaceableSteps(
   return {
     ...original,
     deploy(plan: StepPlan) {
-      const isChanged = (plan.table ?? plan.drains ?? plan.modelVersion) !== undefined;
+      const isChanged = (plan.table ?? plan.drains) !== undefined;
       return (isChanged ? buildWithSteps(plan) : original).deploy(plan);
     },
     with(settings) {

@@ -35,19 +35,13 @@ export class Connections {
   protected readonly run: Run;
   protected readonly wire: Wire;
   private readonly timeout: number;
-  private readonly halfOpenResponses: boolean;
   /** The segments that have to open a connection, by the queue slot of their deadline. */
   private readonly connecting = new Map<number, Segment>();
 
-  constructor(
-    run: Run,
-    wire: Wire,
-    { timeout = defaultTimeout, halfOpenResponses = false }: ConnectionSpec,
-  ) {
+  constructor(run: Run, wire: Wire, { timeout = defaultTimeout }: ConnectionSpec) {
     this.run = run;
     this.wire = wire;
     this.timeout = timeout;
-    this.halfOpenResponses = halfOpenResponses;
   }
 
   send(link: Link, message: AnyMessage, delay: number, bytes: number): void {
@@ -169,7 +163,7 @@ export class Connections {
     const [localSocket, remoteSocket] = [new Socket(link), new Socket(reverse)];
     [localSocket.peer, remoteSocket.peer] = [remoteSocket, localSocket];
     [link.socket, reverse.socket] = [localSocket, remoteSocket];
-    localSocket.isResponsePath = !this.halfOpenResponses && !!link.to.role.receivesDirectResponses;
+    localSocket.isResponsePath = !!link.to.role.receivesDirectResponses;
     return localSocket;
   }
 

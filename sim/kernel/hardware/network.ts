@@ -9,7 +9,6 @@
 
 import { InvariantViolation } from "../assert.ts";
 import type { DeliveryVerdict, Fault } from "../fault.ts";
-import { predates } from "../model-version.ts";
 import { acrossRestartsFlag, duplicateFlag, eventKinds, unorderedFlag } from "../pending-events.ts";
 import type { RandomStream } from "../random/random.ts";
 import type { Address, AnyMessage } from "../role.ts";
@@ -19,7 +18,7 @@ import type { Run } from "../run.ts";
 import type { Duration, SimTime } from "../time.ts";
 import type { NetworkSpec } from "../topology.ts";
 import { traceCodes } from "../trace/trace.ts";
-import { Connections } from "./connections.ts";
+import type { Connections } from "./connections.ts";
 import { isLoopback, Link, LinkDelays } from "./link.ts";
 import { LossyConnections } from "./lossy-connections.ts";
 import type { Machine } from "./machine.ts";
@@ -81,7 +80,7 @@ export class Network implements Wire {
     this.mayMiss = mayMiss;
     this.delays = new LinkDelays(spec);
     this.bandwidth = spec.bandwidth ?? 0;
-    const Transport = predates(spec.modelVersion, "0.8.0") ? Connections : LossyConnections;
+    const Transport = LossyConnections;
     this.connections = spec.connections && new Transport(run, this, spec.connections);
   }
 

@@ -46,7 +46,6 @@ export function onDetect<Record extends Entry>(context: Context<Record>): void {
  * every election. The query ends that trust. A drained member ignores the responses.
  */
 function alertPeersIfLastLeader<Record extends Entry>({ state, effects }: Context<Record>): void {
-  if (!getSettings(state).drainedLeaderAlertsPeers) return;
   if (findBallotProposer(state, state.promised) !== state.self) return;
   for (const peer of state.peers) effects.send(peer, { kind: "ask-leader-health" });
 }
@@ -148,10 +147,9 @@ export function onAskTimeout<Record extends Entry>(context: Context<Record>): vo
   effects.mark("nobody-answers");
   state.role = "follower";
   state.unanswered = [];
-  const { electionTimeout, electionJitter, preVoteAsksSuccessor } = getSettings(state);
+  const { electionTimeout, electionJitter } = getSettings(state);
   // After a lost handover, the old leader and its successor each take the other for the leader.
   // Neither would ask the other, although together they can be a majority.
-  if (preVoteAsksSuccessor && findBallotProposer(state, state.promised) === state.self)
-    state.leader = undefined;
+  if (findBallotProposer(state, state.promised) === state.self) state.leader = undefined;
   effects.setTimer("detect", electionTimeout, (electionTimeout + electionJitter) as Duration);
 }

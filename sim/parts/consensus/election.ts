@@ -149,7 +149,7 @@ function isElected(state: MemberState<Entry>, candidacy: Candidacy<Entry>): bool
   const committedChanges = [...reported.values()]
     .filter((record) => record.lsn <= maxConfirmedLsn && getMembershipChange(record))
     .map(({ lsn }) => lsn);
-  const from = getSettings(state).skipsRemovedReplicas ? Math.max(0, ...committedChanges) : 0;
+  const from = Math.max(0, ...committedChanges);
   const groups = [
     ...(from === 0 ? [state.members] : []),
     ...listReportedMemberships(reported, from),

@@ -55,11 +55,7 @@ export function onRecover<Record extends Entry>(
   nonce?: number,
 ): void {
   const answer = { kind: "recover-answer", promised: state.promised, nonce } as const;
-  const { skipsRemovedReplicas } = getSettings(state);
-  effects.send(
-    from,
-    skipsRemovedReplicas ? { membership: committedMembership(state), ...answer } : answer,
-  );
+  effects.send(from, { membership: committedMembership(state), ...answer });
 }
 
 export function onRecoverAnswer<Record extends Entry>(

@@ -25,12 +25,6 @@ export interface ConsensusSettings {
    */
   readonly preVote: boolean;
   readonly preVoteTimeout: Duration;
-  /** Whether a former leader whose pre-vote got no majority also asks its successor. Default false. */
-  readonly preVoteAsksSuccessor?: boolean;
-  /** Whether elections and disk recovery disregard a membership that is known to be replaced. */
-  readonly skipsRemovedReplicas?: boolean;
-  /** Whether a drained leader contacts its peers if no successor has appeared. */
-  readonly drainedLeaderAlertsPeers?: boolean;
   /**
    * How long a candidate waits for a majority. `electionJitter` is the maximum random jitter added
    * to it.
@@ -54,8 +48,6 @@ export interface ConsensusSettings {
    * a group of any size.
    */
   readonly writeQuorum: number;
-  /** Whether a leader with a write quorum of 1 ignores an acknowledgment beyond the end of its log. */
-  readonly ignoresAcksBeyondLog?: boolean;
   /** How long a leader waits for its successor to catch up. */
   readonly leadershipTransferTimeout: Duration;
   /** How long a member that lost its disk waits before it retries recovery. */

@@ -8,7 +8,6 @@ import { type Duration, minutes } from "../../kernel/time.ts";
 import { formatDuration, parseMicroseconds } from "../text/duration-text.ts";
 import { findNearestName, nearestSuffix } from "../text/nearest.ts";
 import { parseNonNegative, parseShare } from "../text/number-syntax.ts";
-import { isCompatibilitySetting } from "./compatibility-settings.ts";
 import { type OptionKeys, validateOptions } from "./options.ts";
 import { type AliasScope, findAlias } from "./resolve-aliases.ts";
 
@@ -237,8 +236,6 @@ export interface DisplayedSetting {
   readonly unused?: string;
   /** The real system's own names for the setting. Omitted if there are none. */
   readonly native?: readonly string[];
-  /** Set if the setting exists only to restore the behavior of an earlier release. */
-  readonly isForCompatibility?: true;
 }
 
 /** Returns every setting in the table with its effective value, in table order. */
@@ -254,7 +251,6 @@ export const listDisplayedSettings = (
       isDefault: values[name] === setting.default,
       meaning: setting.meaning + describeChoices(setting),
       source: setting.source,
-      ...(isCompatibilitySetting(scope, name) && { isForCompatibility: true as const }),
       ...(setting.native === undefined ? {} : { native: listNativeNames(setting) }),
     }),
   );

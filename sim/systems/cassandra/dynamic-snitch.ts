@@ -8,12 +8,7 @@ import { exp } from "../../kernel/random/exact-math.ts";
 import type { Address } from "../../kernel/role.ts";
 import { between, minutes, ms, toSeconds } from "../../kernel/time.ts";
 import { sortByProximity } from "./placement.ts";
-import {
-  type NodeSetup,
-  type NodeState,
-  predatesMeasurements,
-  type ReplicaTimings,
-} from "./state.ts";
+import type { NodeSetup, NodeState, ReplicaTimings } from "./state.ts";
 
 /** dynamic_snitch_update_interval */
 const updateInterval = ms(100);
@@ -45,12 +40,7 @@ export function createInitialTimings(
 }
 
 /** Keeps the order by proximity, unless one of its positions is far worse than it could be. */
-export function sortReplicas(
-  state: NodeState,
-  replicas: readonly Address[],
-  call: number,
-): readonly Address[] {
-  if (predatesMeasurements(state)) return sortByProximity(state, replicas, call);
+export function sortReplicas(state: NodeState, replicas: readonly Address[]): readonly Address[] {
   // The clock may have stepped back.
   if (Math.abs(state.now - state.scoredAt) >= updateInterval) updateScores(state);
   const byProximity = sortByProximity(state, replicas, 0);

@@ -14,13 +14,7 @@ import { between, type LocalTime, seconds } from "../../kernel/time.ts";
 import { notifyDrivers } from "./driver/driver-events.ts";
 import type { CassandraEffects, Gossip, Heartbeat } from "./messages.ts";
 import { getRingStatus } from "./ring-status.ts";
-import {
-  hasCassandraBug,
-  isDown,
-  type NodeState,
-  type Peer,
-  predatesMeasurements,
-} from "./state.ts";
+import { hasCassandraBug, isDown, type NodeState, type Peer } from "./state.ts";
 
 /** The failure detector's first sample, twice the gossip interval. It ignores longer intervals. */
 const initialInterval = seconds(2);
@@ -74,7 +68,7 @@ export function gossip(state: NodeState, at: LocalTime, effects: CassandraEffect
   const gossipToOneOf = (nodes: readonly Address[]): void => {
     const to = nodes[effects.pick(Math.max(1, nodes.length))];
     if (to === undefined) return;
-    const reconnects = nodes === down && !predatesMeasurements(state);
+    const reconnects = nodes === down;
     const message: Gossip = { kind: "gossip", heartbeats, ...(reconnects && { reconnects }) };
     effects.send(to, message, heartbeatBytes * heartbeats.length);
   };
@@ -105,7 +99,7 @@ export function onGossip(
   at: LocalTime,
   effects: CassandraEffects,
 ): void {
-  for (const each of heartbeats) applyHeartbeat(state, each, from, at, effects);
+  for (const each of heartbeats) applyHeartbeat(state, each, at, effects);
   if (kind === "gossip-back") return;
   const received = new Map<Address, Heartbeat>();
   for (const each of heartbeats) received.set(each.node, each);
@@ -127,7 +121,6 @@ const isNewer = (
 function applyHeartbeat(
   state: NodeState,
   { node, started, count, status, isStarting }: Heartbeat,
-  from: Address,
   at: LocalTime,
   effects: CassandraEffects,
 ): void {
@@ -161,9 +154,7 @@ function applyHeartbeat(
   }
   if (peer.downSince === undefined) return;
   // Other nodes may be able to reach the peer when this one cannot, so confirm with a direct ping.
-  if (!predatesMeasurements(state)) return effects.send(node, { kind: "ping", reconnects: true });
-  if (from === node) return noteAlive(state, node, effects);
-  effects.send(node, { kind: "ping" });
+  effects.send(node, { kind: "ping", reconnects: true });
 }
 
 /**

@@ -9,13 +9,7 @@ import { between, type Duration, seconds } from "../../kernel/time.ts";
 import { deleteEntry } from "../../parts/collections/key-changes.ts";
 import type { CassandraEffects, Hinted } from "./messages.ts";
 import { computeRowBytes } from "./rows.ts";
-import {
-  hasCassandraBug,
-  isDown,
-  type NodeState,
-  predatesMeasurements,
-  type StoredHint,
-} from "./state.ts";
+import { hasCassandraBug, isDown, type NodeState, type StoredHint } from "./state.ts";
 
 export const dispatchTimerPrefix = "hints to ";
 
@@ -29,12 +23,8 @@ const computeFileBytes = ({ key, row }: StoredHint): number =>
 
 export function runDeliveryRound(state: NodeState, effects: CassandraEffects): void {
   const { closedIds, dispatches, flushedId } = state.handoff;
-  for (const [to, hints] of state.hints) {
+  for (const to of state.hints.keys()) {
     if (isDown(state, to) || dispatches.has(to)) continue;
-    if (predatesMeasurements(state)) {
-      for (const key of hints.keys()) sendHint(state, to, key, effects);
-      continue;
-    }
     const unsent = readPage(state, to, 0);
     closedIds.set(to, flushedId);
     if (unsent.length === 0) continue;

@@ -12,7 +12,7 @@ import type { Address } from "../../kernel/role.ts";
 import { between, type LocalTime } from "../../kernel/time.ts";
 import type { CassandraEffects, CassandraRecord, Hint } from "./messages.ts";
 import { computeRowBytes, type Row, withTimestamp } from "./rows.ts";
-import { type Handoff, hasCassandraBug, type NodeState, predatesMeasurements } from "./state.ts";
+import { type Handoff, hasCassandraBug, type NodeState } from "./state.ts";
 import { storeRow } from "./storage.ts";
 
 /** A full buffer is flushed early (HintsService.MIN_BUFFER_SIZE). */
@@ -44,10 +44,6 @@ export function storeHint(
   effects.mark("hint-kept");
   const record = { kind: "kept", to, key, row, at, call } as const;
   const bytes = key.length + computeRowBytes(row);
-  if (predatesMeasurements(state)) {
-    effects.persist(record, bytes);
-    return true;
-  }
   const { handoff } = state;
   if (handoff.bufferedBytes + bytes > bufferSize) flushHints(state, effects);
   handoff.bufferedBytes += bytes;

@@ -57,7 +57,7 @@ export function coordinateSearch(
     const nodes = selectLiveReplicas(
       state,
       needs,
-      sortReplicas(state, getReplicasAt(state, rangeEnd), call),
+      sortReplicas(state, getReplicasAt(state, rangeEnd)),
     );
     if (!canSatisfyLevel(state, needs, nodes)) return false;
     replicasByRange.set(rangeEnd, nodes);

@@ -7,7 +7,7 @@
 import { exp } from "../../kernel/random/exact-math.ts";
 import type { Address } from "../../kernel/role.ts";
 import { type Duration, seconds } from "../../kernel/time.ts";
-import { type NodeState, predatesMeasurements } from "./state.ts";
+import type { NodeState } from "./state.ts";
 
 /** The half-life is one minute (DecayingEstimatedHistogramReservoir). */
 const meanLifetime = seconds(60) / Math.LN2;
@@ -16,9 +16,6 @@ const meanLifetime = seconds(60) / Math.LN2;
 const bounds = [1];
 while (bounds.at(-1)! < Number.MAX_SAFE_INTEGER)
   bounds.push(Math.max(bounds.at(-1)! + 1, Math.round(1.2 * bounds.at(-1)!)));
-
-/** Up to 0.7.0, the threshold was the slowest of this many reads. */
-const releasedSampleSize = 100;
 
 /** Returns how long a read of these replicas may take before another replica is contacted. */
 export function getSlowReadThreshold(state: NodeState, replicas: readonly Address[]): Duration {
@@ -34,12 +31,7 @@ export function noteLatency(
   latency: number,
   replicas: readonly Address[] = [],
 ): void {
-  const { latencies, readLatencies, setup } = state;
-  if (predatesMeasurements(state)) {
-    latencies.push(latency);
-    if (latencies.length > 2 * releasedSampleSize) latencies.splice(0, releasedSampleSize);
-    return;
-  }
+  const { readLatencies, setup } = state;
   // The healthy reads of the first interval also stand for those before the run.
   const isTypical = readLatencies.isEstimated && latency <= getSlowReadThreshold(state, replicas);
   addSample(state, latency, isTypical ? 1 + meanLifetime / getUpdateInterval(setup.config) : 1);
@@ -62,12 +54,7 @@ const getUpdateInterval = ({ readTimeout, gossipInterval }: NodeState["setup"]["
 
 /** Called once per gossip interval. */
 export function updateSlowReadThreshold(state: NodeState): void {
-  const { latencies, readLatencies, setup } = state;
-  if (predatesMeasurements(state)) {
-    if (latencies.length > 0)
-      state.slowRead = Math.max(1, ...latencies.slice(-releasedSampleSize)) as Duration;
-    return;
-  }
+  const { readLatencies, setup } = state;
   const { weights } = readLatencies;
   const interval = getUpdateInterval(setup.config);
   if (weights.length === 0 || ++readLatencies.rounds * setup.config.gossipInterval < interval)

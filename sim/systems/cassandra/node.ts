@@ -59,7 +59,7 @@ import { onClientRequest } from "./requests.ts";
 import { getRingStatus, noteStatus } from "./ring-status.ts";
 import type { Config } from "./settings.ts";
 import { beginStartup, finishStartup } from "./startup.ts";
-import { hasCassandraBug, type NodeSetup, type NodeState, predatesMeasurements } from "./state.ts";
+import { hasCassandraBug, type NodeSetup, type NodeState } from "./state.ts";
 import { applyRecord, compact } from "./storage.ts";
 import { onRows } from "./streaming.ts";
 import { createTimestampClock } from "./timestamps.ts";
@@ -192,7 +192,7 @@ export const node: Role<NodeState, CassandraMessage, CassandraRecord, NodeSetup>
     const { records, restarted } = disk;
     const { config } = setup;
     const started = computeStartTime(records, at);
-    const roundTrips = restarted || predatesMeasurements({ setup }) ? undefined : setup.roundTrips;
+    const roundTrips = restarted ? undefined : setup.roundTrips;
     // The fields are documented in `state.ts`.
     const state: NodeState = {
       self,
@@ -251,10 +251,10 @@ export const node: Role<NodeState, CassandraMessage, CassandraRecord, NodeSetup>
     effects.persist({ kind: "started", at: started });
     effects.setTimer("gossip", 1 as Duration, config.gossipInterval);
     beginStartup(state, restarted, effects);
-    if (!predatesMeasurements(state)) {
-      scheduleTimer("flush-hints", config.hintFlushPeriod, effects);
-      scheduleTimer("reset-snitch", snitchResetInterval, effects);
-    }
+
+    scheduleTimer("flush-hints", config.hintFlushPeriod, effects);
+    scheduleTimer("reset-snitch", snitchResetInterval, effects);
+
     scheduleTimer("hints", config.hintDeliveryInterval, effects);
     scheduleTimer("compact", config.compactionInterval, effects);
     scheduleSync(config, true, effects);

@@ -7,7 +7,6 @@
  * still requires.
  */
 
-import { predates } from "../../kernel/model-version.ts";
 import type { Address } from "../../kernel/role.ts";
 import { after, between, type Duration, type LocalTime } from "../../kernel/time.ts";
 import { noteReadEnded, noteReadSent, sortReplicas } from "./dynamic-snitch.ts";
@@ -44,11 +43,7 @@ export function coordinateRead(
   const replicas = getReplicas(state, key);
   const call = ++state.calls;
   const requiredResponses = getRequiredResponses(state, level);
-  const contacted = selectLiveReplicas(
-    state,
-    requiredResponses,
-    sortReplicas(state, replicas, call),
-  );
+  const contacted = selectLiveReplicas(state, requiredResponses, sortReplicas(state, replicas));
   if (!canSatisfyLevel(state, requiredResponses, contacted)) {
     addSample(state, 0);
     return false;
@@ -85,9 +80,7 @@ const getSlowTime = (
   level: ReadCall["level"] | undefined,
   replicas: readonly Address[],
 ) =>
-  level === "EACH_QUORUM" && !predates(state.setup.modelVersion, "0.7.0")
-    ? undefined
-    : after(state.now, getSlowReadThreshold(state, replicas));
+  level === "EACH_QUORUM" ? undefined : after(state.now, getSlowReadThreshold(state, replicas));
 
 /** Selects the first live nodes that satisfy the required responses. */
 export function selectLiveReplicas(
@@ -312,8 +305,8 @@ function retrySpeculatively(
   at: LocalTime,
   effects: CassandraEffects,
 ): void {
-  const { call, key, contacted, requiredResponses, stage, found } = read;
-  const spare = sortReplicas(state, getReplicas(state, key), call).find(
+  const { key, contacted, requiredResponses, stage, found } = read;
+  const spare = sortReplicas(state, getReplicas(state, key)).find(
     (node) =>
       !contacted.includes(node) &&
       !isDown(state, node) &&

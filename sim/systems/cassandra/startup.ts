@@ -3,19 +3,16 @@
  * After a restart, it is only a replica until gossip has settled, and then accepts clients.
  */
 
-import { predates } from "../../kernel/model-version.ts";
 import { computeDistributionQuantile } from "../../kernel/random/distribution-statistics.ts";
 import type { Plan } from "../../kernel/system.ts";
-import { type Duration, seconds } from "../../kernel/time.ts";
+import type { Duration } from "../../kernel/time.ts";
 import type { MachineSpec } from "../../kernel/topology.ts";
 import { addRunningPeers, addSavedPeers } from "./gossip.ts";
 import type { CassandraEffects } from "./messages.ts";
 import { type Config, settings } from "./settings.ts";
-import { type NodeSetup, type NodeState, predatesMeasurements, type RoundTrip } from "./state.ts";
+import type { NodeSetup, NodeState, RoundTrip } from "./state.ts";
 
-export function withStartupTimes(config: Config, { modelVersion, hasQuickRestarts }: Plan): Config {
-  if (predates(modelVersion, "0.8.0"))
-    return { ...config, restartTime: seconds(0), gossipSettleRounds: 0 };
+export function withStartupTimes(config: Config, { hasQuickRestarts }: Plan): Config {
   return hasQuickRestarts && config.gossipSettleRounds === settings.gossipSettleRounds.default
     ? { ...config, gossipSettleRounds: 0 }
     : config;
@@ -45,7 +42,6 @@ export function beginStartup(
   isRestart: boolean,
   effects: CassandraEffects,
 ): void {
-  if (predatesMeasurements(state)) return;
   if (!isRestart) return addRunningPeers(state);
   const { gossipSettleRounds, gossipInterval } = state.setup.config;
   const wait = (gossipSettleRounds * gossipInterval) as Duration;

@@ -3,7 +3,6 @@
  * coordinates, and its call ID matches the replicas' responses to it.
  */
 
-import { type ModelVersion, predates } from "../../kernel/model-version.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { MembershipChange, Stored } from "../../kernel/system.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
@@ -52,7 +51,6 @@ export interface NodeSetup {
   readonly indexes?: readonly SecondaryIndex[];
   readonly cluster: Cluster;
   readonly config: Config;
-  readonly modelVersion?: ModelVersion;
 }
 
 /** The fields common to requests that this node coordinates. */
@@ -351,7 +349,3 @@ export const hasCassandraBug = ({ setup }: NodeState, bug: Bug): boolean =>
 
 export const isDown = ({ peers }: NodeState, node: Address): boolean =>
   peers.get(node)?.downSince !== undefined;
-
-/** True in the replay of a release whose model had not been corrected against a real cluster. */
-export const predatesMeasurements = ({ setup }: Pick<NodeState, "setup">): boolean =>
-  predates(setup.modelVersion, "0.8.0");

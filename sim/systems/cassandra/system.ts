@@ -25,7 +25,7 @@ import {
   withImpliedLayout,
 } from "./settings.ts";
 import { estimateRoundTrips, withStartupTimes } from "./startup.ts";
-import { type Cluster, type NodeLocation, type NodeSetup, predatesMeasurements } from "./state.ts";
+import type { Cluster, NodeLocation, NodeSetup } from "./state.ts";
 
 const { shown: listSettings, changed: parseSettings } = settingTexts<Config>(
   settings,
@@ -53,7 +53,7 @@ export function cassandra({ indexes = [], ...changes }: CassandraOptions = {}): 
 }
 
 function deploy(plan: Plan, given: Config, indexes: readonly SecondaryIndex[]): Deployment {
-  const { zones, stored = [], keySalt, membership: changes, modelVersion } = plan;
+  const { zones, stored = [], keySalt, membership: changes } = plan;
   const config = withStartupTimes(given, plan);
   const storage = zones.flatMap(({ name: zone, machines }) =>
     Array.from({ length: machines }, (_, index) => ({
@@ -105,7 +105,7 @@ function deploy(plan: Plan, given: Config, indexes: readonly SecondaryIndex[]): 
   if (members.length === 0) throw new RangeError("expected at least 1 storage machine, got 0");
   const drivers = zones.map(({ name: zone }) => ({ zone, name: `driver-${zone}` as Address }));
   const initialItems = stored.filter(({ sort }) => sort === undefined);
-  const shared = { cluster, config, ...(modelVersion && { modelVersion }) };
+  const shared = { cluster, config };
   const setup = { ...shared, indexes, initialItems };
   const roundTrips = new Map(
     zones.map(({ name }) => [name, estimateRoundTrips(name, storage, plan)]),
@@ -123,10 +123,7 @@ function deploy(plan: Plan, given: Config, indexes: readonly SecondaryIndex[]): 
     ...(config.restartTime > 0 && {
       restartTimes: Object.fromEntries(members.map((name) => [name, config.restartTime])),
     }),
-    machines: withInstantBoot(
-      [...storage, ...drivers],
-      plan.warmStart && !predatesMeasurements({ setup }),
-    ),
+    machines: withInstantBoot([...storage, ...drivers], plan.warmStart),
     placements: [
       ...storage.map(({ name: address, zone }) =>
         place({

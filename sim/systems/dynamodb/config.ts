@@ -3,7 +3,6 @@
  * AWS has published no number, the source says "assumption" and gives the reason for the value.
  */
 
-import type { ModelVersion } from "../../kernel/model-version.ts";
 import { type Duration, minutes, ms, seconds, us } from "../../kernel/time.ts";
 import { capacitySettings } from "../../parts/settings/machine-settings.ts";
 import type { WithAliases } from "../../parts/settings/resolve-aliases.ts";
@@ -69,16 +68,6 @@ export const settings = {
     meaning: "How long a follower waits for its peers to report whether they can reach the leader.",
     source: "assumption: about a hundred round trips between zones",
   }),
-  preVoteAsksSuccessor: onOff({
-    default: true,
-    meaning: "Whether a former leader whose pre-vote got no majority also asks its successor.",
-    source: "assumption: a handover can be lost; off when a run of 0.4.0 or earlier is replayed",
-  }),
-  drainedLeaderAlertsPeers: onOff({
-    default: true,
-    meaning: "Whether a drained leader contacts its peers if no successor has appeared.",
-    source: "assumption: a handover can be lost; off when a run of 0.5.0 or earlier is replayed",
-  }),
   electionTimeout: duration({
     default: ms(300),
     meaning:
@@ -135,13 +124,6 @@ export const settings = {
       "ATC '22, §6.1 (two of three); customers cannot change it, so other values are only for experiments",
     caution:
       "With 1, losing the leader loses acknowledged writes. With 3, losing any replica stops writes.",
-  }),
-  ignoresAcksBeyondLog: onOff({
-    default: true,
-    meaning:
-      "With writeQuorum set to 1, whether a leader ignores an acknowledgment beyond the end of its log instead of stopping the run.",
-    source:
-      "assumption: a former leader can have committed more records; off when a run of 0.5.0 or earlier is replayed",
   }),
   logConsumerCheckpointInterval: duration({
     default: seconds(1),
@@ -207,8 +189,6 @@ export type Config = Values<typeof settings> & {
   readonly applyDelay?: Duration;
   /** See `Plan.keySalt`. */
   readonly keySalt?: string;
-  /** See `Plan.modelVersion`. */
-  readonly modelVersion?: ModelVersion;
 };
 
 /** As `Config`, but also with the old names of settings. */

@@ -92,14 +92,7 @@ export function fleet(given: FleetOptions): System {
     settings: listDynamoDbSettings(config),
     profiles: { lagProfile: lagProfiles },
     ...(warnings.length > 0 && { warnings }),
-    deploy: ({
-      zones,
-      stored = [],
-      fullMesh = false,
-      warmStart = false,
-      filtersIndexes,
-      ...plan
-    }) =>
+    deploy: ({ zones, stored = [], warmStart = false, filtersIndexes, ...plan }) =>
       deployRegions(groupZonesByRegion(zones, tables), {
         stored: selectPreloadedItems(stored, tables),
         config: withPlanValues(config, plan),
@@ -107,7 +100,6 @@ export function fleet(given: FleetOptions): System {
         tables: filtersIndexes ? tables.map(withFilterableIndexes) : tables,
         routersPerZone,
         coldRouters,
-        fullMesh,
         warmStart,
         changingTables,
         updates,
@@ -165,10 +157,5 @@ const withFilterableIndexes = (table: TableSpec): TableSpec => ({
   }),
 });
 
-const withPlanValues = (
-  config: Config,
-  { keySalt, modelVersion }: Pick<Plan, "keySalt" | "modelVersion">,
-): Config =>
-  keySalt || modelVersion
-    ? asSetup({ ...config, ...(keySalt && { keySalt }), ...(modelVersion && { modelVersion }) })
-    : config;
+const withPlanValues = (config: Config, { keySalt }: Pick<Plan, "keySalt">): Config =>
+  keySalt ? asSetup({ ...config, ...(keySalt && { keySalt }) }) : config;

@@ -46,7 +46,7 @@ export function tryHandOver(state: MemberState, effects: MongoEffects): void {
   primaryState.handingOverSince = undefined;
   primaryState.isWritable = true;
   notifyDrivers(state, effects);
-  if (state.setup.config.resumesMapRequests) requestClusterMap(state, effects);
+  requestClusterMap(state, effects);
 }
 
 /**

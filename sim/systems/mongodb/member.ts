@@ -199,7 +199,7 @@ export const member: Role<MemberState, MongoMessage, MongoRecord, MemberSetup> =
     for (const record of records) replayDiskRecord(state, record);
     state.term = Math.max(state.vote.term, getOpTimeTerm(state.last));
     if (restarted && records.length === 0) state.role = "initial-sync";
-    if (restarted && setup.config.readsAwaitCommitPoint) state.isCommitPointUnknown = true;
+    if (restarted) state.isCommitPointUnknown = true;
     // In a new replica set, the founding member's "found" timer starts an election immediately.
     if (!restarted && self === setup.first) effects.setTimer("found", immediately, immediately);
     if (!restarted && setup.config.startsChained) state.firstSource = findChainedSource(state);

@@ -3,7 +3,6 @@
  * ahead of it.
  */
 
-import { predates } from "../../kernel/model-version.ts";
 import type { Address } from "../../kernel/role.ts";
 import { type Duration, ms } from "../../kernel/time.ts";
 import { recordAt } from "../../parts/replication/replicated-log.ts";
@@ -113,7 +112,7 @@ export function reportOplogPosition(state: MemberState, effects: MongoEffects): 
  */
 function listLiveMembers({ setup, peers, at }: MemberState): Pick<Position, "live"> | undefined {
   const { members, config } = setup;
-  if (members.length <= 3 || predates(config.modelVersion, "0.9.0")) return undefined;
+  if (members.length <= 3) return undefined;
   const live = [...peers].flatMap(([member, { heardAt }]) =>
     at - heardAt < config.electionTimeout ? member : [],
   );

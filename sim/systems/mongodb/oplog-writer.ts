@@ -4,7 +4,6 @@
  * and in `counting` for w:N or the journal.
  */
 
-import { predates } from "../../kernel/model-version.ts";
 import type { Address } from "../../kernel/role.ts";
 import { after, type Duration } from "../../kernel/time.ts";
 import { majority, positionReachedBy } from "../../parts/replication/quorum.ts";
@@ -42,7 +41,7 @@ export function writeEntry(
   concern?: WriteConcern,
 ): OpTime {
   const plain = { lsn: (state.log.last + 1) as Lsn, term: state.term, at: state.at, changes };
-  const awaitsApply = concern && getRequiredCopies(concern) > 1 && countsAppliedCopies(state);
+  const awaitsApply = concern && getRequiredCopies(concern) > 1;
   const entry: Entry = awaitsApply ? { ...plain, awaitsApply } : plain;
   trackMigrationChanges(state, changes);
   addEntry(state, entry);
@@ -52,10 +51,6 @@ export function writeEntry(
   sendNewEntries(state, [entry], effects);
   return state.last;
 }
-
-/** Unlike a majority, w:N counts the members that have applied a write (haveNumNodesReachedOpTime). */
-const countsAppliedCopies = ({ setup }: MemberState): boolean =>
-  !predates(setup.config.modelVersion, "0.9.0");
 
 export function getDefaultWriteConcern({ config, members }: MemberSetup): WriteConcern {
   if (config.writeConcern !== "implicit") return config.writeConcern;
@@ -198,8 +193,7 @@ export function recordPosition(
   const reached = Math.min(position, applied) as OpTime;
   if (reached > (appliedPositions.get(member) ?? 0)) appliedPositions.set(member, reached);
   if (position <= (positions.get(member) ?? 0)) {
-    if (counting.length > 0 && countsAppliedCopies(state))
-      acknowledgeCountingWaiters(state, effects);
+    if (counting.length > 0) acknowledgeCountingWaiters(state, effects);
     return;
   }
   positions.set(member, position);
@@ -248,9 +242,9 @@ function isConcernMet(
   { concern, upTo }: Pick<CountingWaiter, "concern" | "upTo">,
 ): boolean {
   if (concern === "journaled") return state.journal.durableUpTo >= upTo;
-  const { positions, appliedPositions } = state.primaryState!;
+  // Unlike a majority, w:N counts the members that have applied a write (haveNumNodesReachedOpTime).
+  const { appliedPositions } = state.primaryState!;
   let copies = 1;
-  for (const position of (countsAppliedCopies(state) ? appliedPositions : positions).values())
-    if (position >= upTo) copies += 1;
+  for (const position of appliedPositions.values()) if (position >= upTo) copies += 1;
   return copies >= getRequiredCopies(concern);
 }

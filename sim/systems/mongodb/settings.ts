@@ -171,12 +171,6 @@ export const settings = {
       "oplogRetriedFindMaxSeconds: how soon a secondary expects a batch when it retries its sync source, which it does once before it chooses another.",
     source: "server parameter; oplog_fetcher.cpp",
   }),
-  heartbeatKeepalives: onOff({
-    default: false,
-    meaning:
-      "Whether an idle oplog stream gets a keepalive with each heartbeat instead of twice per electionTimeout.",
-    source: "off in oplog_fetcher.cpp; on when a run of 0.3.0 or earlier is replayed",
-  }),
   stepUpTime: duration({
     default: ms(100),
     meaning:
@@ -207,11 +201,6 @@ export const settings = {
     native: "chainingAllowed",
     meaning: "chainingAllowed: whether a secondary may replicate from another one.",
     source: "repl_set_config.cpp",
-  }),
-  leavesLongSyncCycles: onOff({
-    default: true,
-    meaning: "Whether a secondary leaves a sync source cycle of three or more members.",
-    source: "oplog_fetcher.cpp prevents cycles; off when a run of 0.4.0 or earlier is replayed",
   }),
   startsChained: onOff({
     default: false,
@@ -307,7 +296,7 @@ export const settings = {
 /** The active settings and the enabled bugs. */
 export type Config = Values<typeof settings> & { readonly bugs: readonly Bug[] } & Pick<
     Plan,
-    "keySalt" | "leaderOffset" | "modelVersion"
+    "keySalt" | "leaderOffset"
   >;
 
 /** As `Config`, but also with the old names of settings. */

@@ -66,7 +66,7 @@ function staysChained(state: MemberState, candidate: Address): boolean {
  * (oplog_fetcher.cpp). This model accepts a source with an equal oplog, so it must leave the cycle.
  */
 function isInSyncCycle({ source, peers, setup, self }: MemberState): boolean {
-  const maxLength = setup.config.leavesLongSyncCycles ? setup.members.length : 2;
+  const maxLength = setup.members.length;
   let member = source;
   for (let length = 2; length <= maxLength && member !== undefined; length += 1) {
     member = peers.get(member)?.source;

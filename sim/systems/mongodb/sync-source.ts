@@ -132,14 +132,14 @@ export function sendCommitPoint(state: MemberState, effects: MongoEffects): void
  * fetcher's awaitData timeout. Sets a timer if another is due before the next heartbeat round.
  */
 export function keepAlive(state: MemberState, effects: MongoEffects): void {
-  const { electionTimeout, memberHeartbeatInterval, heartbeatKeepalives } = state.setup.config;
+  const { electionTimeout, memberHeartbeatInterval } = state.setup.config;
   let wait: number = memberHeartbeatInterval;
   for (const [to, tailer] of state.tailers) {
     const isDue = state.at - tailer.sentAt >= electionTimeout / 2;
-    if (heartbeatKeepalives ? !tailer.isFresh : isDue) sendBatch(state, to, tailer, effects);
+    if (isDue) sendBatch(state, to, tailer, effects);
     tailer.isFresh = false;
     wait = Math.min(wait, Math.ceil(tailer.sentAt + electionTimeout / 2 - state.at));
   }
-  if (wait < memberHeartbeatInterval && !heartbeatKeepalives)
+  if (wait < memberHeartbeatInterval)
     effects.setTimer("keepalive", Math.max(1, wait) as Duration, Math.max(1, wait) as Duration);
 }

@@ -79,11 +79,11 @@ const markUnused = (setting: DisplayedSetting): DisplayedSetting =>
 const formatList = (items: readonly string[]): string => items.join(",") || "none";
 
 function deploy(
-  { zones, stored = [], warmStart, keySalt, leaderOffset, modelVersion }: Plan,
+  { zones, stored = [], warmStart, keySalt, leaderOffset }: Plan,
   configured: Config,
   indexes: readonly SecondaryIndex[],
 ): Deployment {
-  const config = { ...configured, keySalt, leaderOffset, ...(modelVersion && { modelVersion }) };
+  const config = { ...configured, keySalt, leaderOffset };
   // An arbiter stores no data, so it can be in a zone that has no storage machine.
   const arbiters = parseNames(config.arbiters) ?? [];
   const storage = zones.map(({ name: zone, machines }) =>

@@ -44,7 +44,6 @@ export function relationalDriver(settings: readonly EffectiveSetting[]): Driver 
       ...(getSetting("standbyReads") === "on" && { value: "on" }),
       primaryLevels: ["strong"],
       defaultLevel: "the server in the client's zone",
-      since: "0.9.0",
     },
     retries: {
       retried: {

@@ -1,6 +1,5 @@
 /** The state of a server before its disk is replayed. */
 
-import { predates } from "../../kernel/model-version.ts";
 import type { Address, RecoveredDisk } from "../../kernel/role.ts";
 import { after, type LocalTime } from "../../kernel/time.ts";
 import { emptyWindow } from "../../parts/collections/replay-window.ts";
@@ -45,9 +44,7 @@ export function createServerState(
     preVoteRound: undefined,
     candidacy: undefined,
     yieldsTo: undefined,
-    recoveredRequests: new Set(
-      predates(setup.modelVersion, "0.8.0") ? [] : logged.flatMap(({ request }) => request ?? []),
-    ),
+    recoveredRequests: new Set(logged.flatMap(({ request }) => request ?? [])),
     replayWindow: emptyWindow(),
     waitsDue: undefined,
     isWatchingIdle: false,

@@ -239,9 +239,8 @@ function demoteIfLockLost(state: ServerState, at: LocalTime, effects: ServerEffe
   const { primaryState, setup } = state;
   if (primaryState === undefined || !isFenced(setup) || at < primaryState.lockedUntil) return;
   // A new primary has one TTL to get its lock confirmed. Its renewals block all other candidates.
-  const { promotionExpires, leaderLockTtl } = setup.config;
-  if (!primaryState.isOpen && !(promotionExpires && at >= primaryState.lockedUntil + leaderLockTtl))
-    return;
+  const { leaderLockTtl } = setup.config;
+  if (!primaryState.isOpen && !(at >= primaryState.lockedUntil + leaderLockTtl)) return;
   // Patroni restarts the server as a standby, which ends its replication connections.
   state.closingStreams = { timeline: state.timeline, standbys: primaryState.standbys };
   closeStreamsWhenFlushed(state, effects);

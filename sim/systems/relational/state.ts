@@ -1,6 +1,5 @@
 /** The state of a database server. */
 
-import { type ModelVersion, predates } from "../../kernel/model-version.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
 import type { ReplayWindow } from "../../parts/collections/replay-window.ts";
@@ -40,7 +39,6 @@ export interface ServerSetup {
   readonly config: Config;
   /** True if the first primary took its lock before time 0. */
   readonly hasRunningLock?: boolean;
-  readonly modelVersion?: ModelVersion;
 }
 
 /** A standby's reported progress and the next position to send to it. */
@@ -247,20 +245,14 @@ export const getOwnSpec = ({ setup, self }: ServerState): ServerSpec =>
 export const hasDedicatedLock = ({ config }: ServerSetup): boolean =>
   config.lockService === "dedicated";
 
-export const hasFullLeaderRace = (setup: ServerSetup): boolean =>
-  setup.config.fullLeaderRace && hasDedicatedLock(setup);
+export const hasFullLeaderRace = (setup: ServerSetup): boolean => hasDedicatedLock(setup);
 
 /** True if a candidate consults the members that it has read from the lock service. */
-export const remembersMembers = (setup: ServerSetup): boolean =>
-  hasFullLeaderRace(setup) &&
-  setup.config.leaderLockReads &&
-  !predates(setup.modelVersion, "0.7.0");
+export const remembersMembers = (setup: ServerSetup): boolean => hasFullLeaderRace(setup);
 
 /** True if this server knows the lock's state only from reads of the lock service. */
 export const readsLock = (state: ServerState): boolean =>
-  state.setup.config.leaderLockReads &&
-  hasDedicatedLock(state.setup) &&
-  !getOwnSpec(state).isLockServer;
+  hasDedicatedLock(state.setup) && !getOwnSpec(state).isLockServer;
 
 /** Lists the servers of which a majority grants the leader lock. */
 export const listLockMembers = (setup: ServerSetup): readonly ServerSpec[] =>

@@ -3,7 +3,6 @@
  * a proxy for each zone's clients.
  */
 
-import { predates } from "../../kernel/model-version.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { Deployment, Plan, Stored, System } from "../../kernel/system.ts";
 import { place, withInstantBoot } from "../../kernel/topology.ts";
@@ -91,7 +90,7 @@ function createSystem(options: Options, explicitNames: readonly string[]): Syste
  * primary and more copies would not make it faster.
  */
 function deploy(
-  { zones, stored = [], warmStart, leaderOffset = 0, modelVersion }: Plan,
+  { zones, stored = [], warmStart, leaderOffset = 0 }: Plan,
   config: Config,
   layout: Layout,
   explicitNames: readonly string[],
@@ -140,8 +139,7 @@ function deploy(
     initialRows,
     jobs,
     config,
-    ...(warmStart && !predates(modelVersion, "0.8.0") && { hasRunningLock: true }),
-    ...(modelVersion && { modelVersion }),
+    ...(warmStart && { hasRunningLock: true }),
   };
   const proxies = zones.map(({ name: zone }) => ({ zone, name: `proxy-${zone}` as Address }));
   // Every server starts with a control file, so only a server that has lost its disk finds it empty.

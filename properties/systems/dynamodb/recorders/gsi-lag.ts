@@ -224,9 +224,8 @@ class IndexLifecycles {
       const index = indexTable(table.name, name);
       if (consumerPositions.has(`${index} deleted`)) this.deleted.add(index);
       if (from === undefined || !consumerPositions.has(`${index} begun`)) continue;
-      const hasAssumedRate = setup.config.unmeteredBackfill;
       if (!this.backfills.has(index))
-        this.backfills.set(index, { from, hasAssumedRate, partitions: new Map() });
+        this.backfills.set(index, { from, hasAssumedRate: true, partitions: new Map() });
       const backfill = this.backfills.get(index)!;
       backfill.storedDataTime ??= propagating?.feeds.find(
         (it) => it.name === index,

@@ -1,4 +1,3 @@
-import { predates } from "../../../../sim/kernel/model-version.ts";
 import { server } from "../../../../sim/systems/relational/server.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
 import { toCheckId } from "../../../results/check-aliases.ts";
@@ -33,7 +32,7 @@ export const relationalOldPrimariesAreFenced = defineInvariant({
       const request =
         event?.kind === "message" && event.message.kind === "ask" && event.message.request;
       const isEventual = request && "consistency" in request && request.consistency === "eventual";
-      if (!isOpen && isEventual && !predates(setup.modelVersion, "0.7.0")) return undefined;
+      if (!isOpen && isEventual) return undefined;
       const hasResponded = effects.some(
         (effect) => effect.kind === "send" && effect.message.kind === "done",
       );

@@ -72,7 +72,6 @@ export function inspectFinalState(
   history.finish({
     indexDefinitions: indexes,
     progress: watch.progress,
-    ...(assembled.modelVersion && { modelVersion: assembled.modelVersion }),
     scopes: {
       ...createOutageScopes(assembled, world, recorders),
       findClientStop: observers.unsent.findStop,

@@ -7,7 +7,6 @@ import {
 } from "../../../../properties/contracts/guarantee.ts";
 import type { Finding } from "../../../../properties/contracts/property.ts";
 import type { Operation } from "../../../../sim/client/history.ts";
-import { predates } from "../../../../sim/kernel/model-version.ts";
 
 /** A lost write is dated by its acknowledgment, not by its loss, and divergence has no date. */
 const datedKinds: readonly Guarantee["kind"][] = ["linearizability", "isolation", "consistency"];
@@ -15,7 +14,7 @@ const datedKinds: readonly Guarantee["kind"][] = ["linearizability", "isolation"
 /** Returns when the exemption of an exempt guarantee begins, or undefined if it covers the whole run. */
 export function findExemptionStart(guarantee: Guarantee, run: RunConditions): number | undefined {
   const isDated = datedKinds.includes(guarantee.kind) && guarantee.property.kind === "history";
-  if (!isDated || predates(run.modelVersion, "0.7.0")) return undefined;
+  if (!isDated) return undefined;
   const isExemptAt = (time: number) => Boolean(guarantee.exemption!(dropLaterFaults(run, time)));
   if (isExemptAt(-1)) return undefined;
   const times = [

@@ -1,5 +1,4 @@
 import { isRandomLoss } from "../../../../sim/faults/packet-loss.ts";
-import { predates } from "../../../../sim/kernel/model-version.ts";
 import type { Assembled } from "../prepare/assemble.ts";
 
 /** Above this share, lost handshakes make real connection pools far slower than the model's. */
@@ -12,9 +11,8 @@ export function listPacketLossWarnings({
   schedule,
   origins,
   writtenFaults = 0,
-  modelVersion,
 }: Assembled): readonly string[] {
-  if (network.connections === undefined || predates(modelVersion, "0.8.0")) return [];
+  if (network.connections === undefined) return [];
   const hasHeavyLoss = schedule.some(
     (spec) =>
       spec.kind === "packet-loss" &&

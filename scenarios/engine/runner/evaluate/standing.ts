@@ -75,7 +75,7 @@ export function deriveStandings(
   assessed: readonly AssessedGuarantee[],
   conditions: RunConditions,
 ): ExplainNoGuarantee {
-  const { settings, faults, falseFlushes, machines, marks, modelVersion } = conditions;
+  const { settings, faults, falseFlushes, machines, marks } = conditions;
   const { operations } = conditions.history;
   const unguaranteed = new Map(Object.entries(listUnguaranteed?.(conditions) ?? {}));
   const findGuarantee = (id: string) =>
@@ -116,7 +116,7 @@ export function deriveStandings(
     for (const { invariants, exemption } of invariantExemptions) {
       if (!invariants.includes(name)) continue;
       // A fault cannot excuse a violation that preceded it.
-      const run = { settings, faults, falseFlushes, machines, marks, modelVersion };
+      const run = { settings, faults, falseFlushes, machines, marks };
       const reason = exemption(dropLaterFaults(run, failedAt ?? Infinity), failedAt);
       if (reason) return readExemption(name, reason);
     }

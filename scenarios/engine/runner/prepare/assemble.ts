@@ -19,7 +19,6 @@ import {
 import { explainEmptyFault, type FaultSpec } from "../../../../sim/faults/schedule.ts";
 import { runActivity } from "../../../../sim/kernel/activity.ts";
 import type { Fault } from "../../../../sim/kernel/fault.ts";
-import type { ModelVersion } from "../../../../sim/kernel/model-version.ts";
 import type { SimulationOptions } from "../../../../sim/kernel/simulation-options.ts";
 import type { Deployment, System } from "../../../../sim/kernel/system.ts";
 import type { NetworkSpec, Placement } from "../../../../sim/kernel/topology.ts";
@@ -94,7 +93,6 @@ export interface Assembled {
   /** How a read preference changed the read level, or why it has no effect. */
   readonly readWarnings?: readonly string[];
   readonly faults: readonly Fault[];
-  readonly labelsEachFault?: boolean;
   readonly isLeader?: SimulationOptions["isLeader"];
   /** Present if the schedule names roles until the run has resolved them. */
   readonly lateTargets?: LateTargets;
@@ -103,7 +101,6 @@ export interface Assembled {
   readonly namedMetrics?: readonly string[];
   eventBudget?: number | undefined;
   readonly drawBudget?: number | undefined;
-  readonly modelVersion?: ModelVersion | undefined;
 }
 
 export interface AssemblyOptions {
@@ -130,7 +127,7 @@ export function assemble(
   options: AssemblyOptions,
 ): Assembled {
   const scenario = withCaseSetup(shared, scenarioCase);
-  const { topology, draws, eventBudget, modelVersion } = scenario;
+  const { topology, draws, eventBudget } = scenario;
   const { zones, regions } = topology;
   const { clientSettings: settings, sdk, system, seed } = options;
   const driver = getSystemDriver(system);
@@ -143,15 +140,15 @@ export function assemble(
   const { retries } = driver;
   const groups = buildClientGroups({ zones, workload, tenants, settings, retries, sdk, loadEnds });
   const { expect } = scenarioCase;
-  const { clientGroups, readWarnings } = applyReadPreference(groups, driver, expect, modelVersion);
+  const { clientGroups, readWarnings } = applyReadPreference(groups, driver, expect);
   const workloads = clientGroups.map((group) => group.workload);
   for (const each of workloads) validateWorkloadSupport(system.name, driver, each);
 
   const clients = clientGroups.reduce((sum, each) => sum + each.clients.length, 0);
   const stored = options.onlyValidates
     ? []
-    : listInitialItems([workload, ...tenants.map((each) => each.workload)], topology);
-  const { fullMesh, warmStart } = topology;
+    : listInitialItems([workload, ...tenants.map((each) => each.workload)]);
+  const { warmStart } = topology;
   const { regionRouting, ...steps } = planSteps(topology, scenarioCase.table);
   const usesDatagrams = topology.transport === "datagrams";
   const filtersIndexes = clientGroups.some(
@@ -165,12 +162,10 @@ export function assemble(
       zones,
       clients,
       stored,
-      fullMesh,
       warmStart,
       usesDatagrams,
       hasQuickRestarts: scenario.hasQuickRestarts ?? hasRandomFaults(scenario),
       delays: topology,
-      modelVersion,
       ...steps,
     }),
   );
@@ -189,21 +184,9 @@ export function assemble(
   const readsBackWrites = scenario.readsBackWrites ?? readFinalState === undefined;
   const placements = [
     ...servers.placements,
-    ...placeClients(
-      clientGroups,
-      servers,
-      phases,
-      driver,
-      readsBackWrites,
-      regionRouting,
-      regions,
-      modelVersion,
-    ),
+    ...placeClients(clientGroups, servers, phases, driver, readsBackWrites, regionRouting, regions),
   ];
-  const network = {
-    ...buildNetworkSpec(topology, deployment),
-    ...(modelVersion && { modelVersion }),
-  };
+  const network = buildNetworkSpec(topology, deployment);
   validateExpectations(expect);
 
   const drawBudget =
@@ -239,9 +222,7 @@ export function assemble(
     phases,
     namedMetrics: listNamedMetrics(scenario),
     eventBudget: drawBudget ?? eventBudget,
-    modelVersion,
     lateHeals: scenarioCase.lateHeals,
-    labelsEachFault: options.roles !== "as-released",
     isLeader: status && ((role, state) => status(role, state)?.state === "serving"),
     ...(options.faults
       ? planFaults(
@@ -260,10 +241,8 @@ const listNamedMetrics = ({ lead, isDemonstration, figures = {} }: Scenario): re
   (isDemonstration ? Object.values(figures).flat() : []);
 
 /** Tenants may share items, which are listed only once. */
-function listInitialItems(workloads: readonly (Workload | undefined)[], topology: Topology) {
-  const items = workloads
-    .flatMap(listPreloadedItems)
-    .filter(({ table }) => table !== undefined || !topology.preloadsOnlyTables);
+function listInitialItems(workloads: readonly (Workload | undefined)[]) {
+  const items = workloads.flatMap(listPreloadedItems);
   if (workloads.length === 1) return items;
   const names = new Set<string>();
   return items.filter((item) => !names.has(itemName(item)) && names.add(itemName(item)));

@@ -16,7 +16,6 @@ import {
   needsLastSeenValues,
   type Workload,
 } from "../../../../sim/client/workload/workload.ts";
-import type { ModelVersion } from "../../../../sim/kernel/model-version.ts";
 import type { Address } from "../../../../sim/kernel/role.ts";
 import type { Deployment, Zone } from "../../../../sim/kernel/system.ts";
 import type { Duration } from "../../../../sim/kernel/time.ts";
@@ -182,7 +181,6 @@ export function placeClients(
   readsBackWrites = false,
   routing?: RegionRouting,
   regions: Topology["regions"] = {},
-  modelVersion?: ModelVersion,
 ): Placement[] {
   const clients = clientGroups.reduce((sum, each) => sum + each.clients.length, 0);
   // The values of the preloaded items, by name.
@@ -217,7 +215,6 @@ export function placeClients(
           keys.length * clientGroups.length >= maxFinalReads && { readsBackWrites }),
         auditKeys: keys.filter((_, position) => position % locations.length === peer),
         ...(found.size > 0 && needsLastSeenValues(workload) ? { found } : {}),
-        ...(modelVersion && { modelVersion }),
       };
       index += 1;
       return place({ address, machine, role: client, setup });

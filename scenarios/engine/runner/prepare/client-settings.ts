@@ -21,7 +21,7 @@ import {
 } from "../../../../sim/parts/settings/setting.ts";
 import type { Scenario } from "../../scenario.ts";
 
-type ClientSource = Pick<Scenario, "client" | "sdkPresets" | "modelVersion">;
+type ClientSource = Pick<Scenario, "client">;
 
 /**
  * Starts from the system's client defaults, then applies the scenario's overrides and the command
@@ -56,13 +56,11 @@ export function resolveClientSettings(
 }
 
 export const getSdkOptions = (
-  { client, sdkPresets, modelVersion }: ClientSource,
+  { client }: ClientSource,
   texts: Readonly<Record<string, string>>,
 ): SdkOptions => ({
   usesSdkTimeout: (client?.timeout ?? texts.timeout) === undefined,
   isChosen: (client?.sdk ?? texts.sdk) !== undefined,
-  presets: sdkPresets,
-  modelVersion,
 });
 
 /**

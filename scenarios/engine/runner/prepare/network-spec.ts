@@ -9,7 +9,7 @@ import { type Topology, transports } from "../../scenario.ts";
 
 /** @throws RangeError if the transport or the deployment's `connections` is invalid or missing */
 export function buildNetworkSpec(
-  { withinZone, acrossZones, pairs, bandwidth, transport, halfOpenResponses }: Topology,
+  { withinZone, acrossZones, pairs, bandwidth, transport }: Topology,
   deployment: Deployment,
 ): NetworkSpec {
   const { connections = transport === "connections" ? {} : undefined } = deployment;
@@ -25,7 +25,7 @@ export function buildNetworkSpec(
     acrossZones,
     ...(connections !== undefined &&
       transport !== "datagrams" && {
-        connections: { ...connections, ...(halfOpenResponses && { halfOpenResponses }) },
+        connections: { ...connections },
       }),
     ...(pairs === undefined ? {} : { pairs }),
     ...(bandwidth === undefined ? {} : { bandwidth }),
@@ -47,7 +47,7 @@ function validateConnections(connections: ConnectionSpec): void {
       `connections is ${JSON.stringify(connections)}: expected {} or { timeout: seconds(30) }, or no such field for datagrams`,
     );
   }
-  validateOptions("connections", connections, { timeout: true, halfOpenResponses: true });
+  validateOptions("connections", connections, { timeout: true });
   const { timeout = 1 } = connections;
   if (!Number.isSafeInteger(timeout) || timeout < 1) {
     throw new RangeError(

@@ -1,6 +1,5 @@
 import { getSystemTiming } from "../../../../properties/contracts/system-checks.ts";
 import { isRecorded, type Workload } from "../../../../sim/client/workload/workload.ts";
-import { predates } from "../../../../sim/kernel/model-version.ts";
 import type { System } from "../../../../sim/kernel/system.ts";
 import { type Duration, seconds } from "../../../../sim/kernel/time.ts";
 import { type Case, defaultSettle, type Scenario } from "../../scenario.ts";
@@ -22,9 +21,6 @@ export interface Phases {
   readonly endsAfterReads?: true;
   /** If set, a final read that fails before this time is repeated. */
   readonly recoveredAt?: Duration;
-  /** If set, the run does not wait for saturated queues to drain. */
-  readonly ignoresSaturation?: true;
-  readonly usesEarlierWaits?: true;
   /** If true, a guarantee fails at its deadline even if that is an estimate. */
   readonly hasStrictDeadlines?: boolean;
 }
@@ -55,9 +51,6 @@ export function planPhases(
     loadEnds,
     auditAt: hasEarlyFinalReads ? ((loadEnds + settle) as Duration) : settledAt,
     end: (settledAt + finalReads) as Duration,
-    ...(scenario.ignoresSaturation && { ignoresSaturation: true }),
-    ...(scenario.usesEarlierWaits && { usesEarlierWaits: true }),
-    ...(predates(scenario.modelVersion, "0.8.0") && { hasStrictDeadlines: true }),
     ...(drainEnds && { drainEnds }),
     ...(hasEarlyFinalReads && { recoveredAt: settledAt }),
     ...((hasEarlyFinalReads || scenario.endsAfterFinalReads) && { endsAfterReads: true }),

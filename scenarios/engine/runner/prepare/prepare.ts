@@ -6,7 +6,6 @@
 import { mergeClientChanges } from "../../../../sim/client/sdk.ts";
 import type { Workload } from "../../../../sim/client/workload/workload.ts";
 import type { FaultSpec } from "../../../../sim/faults/schedule.ts";
-import { predates } from "../../../../sim/kernel/model-version.ts";
 import type { System } from "../../../../sim/kernel/system.ts";
 import { hasName } from "../../../../sim/parts/settings/setting.ts";
 import { expandProfiles } from "../../overrides/profiles.ts";
@@ -61,7 +60,7 @@ export function prepare(
     const own = selectChanges(each.system, [...cases, ...faultPeers], systemChanges);
     return applySettings(each.system, {
       ...derivePeakSettings(scenario, each, workload),
-      ...(predates(scenario.modelVersion, "0.9.0") ? own : expandProfiles(own, each.system)),
+      ...expandProfiles(own, each.system),
     });
   };
   const peers = (scenario.swarm && faultPeers.length > 1 ? faultPeers : []).map((each) => {

@@ -9,11 +9,9 @@ import type { AnyCall } from "../../../../sim/client/call.ts";
 import type { Driver } from "../../../../sim/client/driver.ts";
 import { hasDefaultReads } from "../../../../sim/client/workload/default-reads.ts";
 import { isRecorded, type Reads, type Workload } from "../../../../sim/client/workload/workload.ts";
-import { type ModelVersion, predates } from "../../../../sim/kernel/model-version.ts";
 import type { Expectation } from "../../expectation.ts";
 import { isOwn } from "../../overrides/own-expectations.ts";
 import type { ClientGroup } from "./client-placement.ts";
-import { keptStrongReads } from "./released-read-preference.ts";
 
 const checksOfStrongReads = /\bstrong(-reads|[A-Z])|^(queries-are-correct|scans-are-complete)$/;
 
@@ -24,31 +22,25 @@ const examinesOnlyStrongReads = ({ property }: Expectation): boolean =>
  * A test that is only about strong reads states their level, and this returns its first check. Any
  * other expectation of the user's must see the reads that the preference selects.
  */
-export function findStrongReadCheck(expect: readonly Expectation[], model?: ModelVersion) {
-  if (predates(model, "0.9.0"))
-    return expect.find((each) => examinesOnlyStrongReads(each) || keptStrongReads(each));
+export function findStrongReadCheck(expect: readonly Expectation[]) {
   const own = expect.filter(
     (each) => isOwn(each) || (each.isRequired && each.property.name !== "serves-requests"),
   );
   return own.every(examinesOnlyStrongReads) ? expect.find(examinesOnlyStrongReads) : undefined;
 }
 
-export const getReadPreference = ({ readPreference }: Driver, model: ModelVersion | undefined) =>
-  predates(model, readPreference?.since ?? "0.7.0") ? undefined : readPreference;
-
 /** Returns the clients at the level that will run, and the warnings that explain it. */
 export function applyReadPreference(
   groups: readonly ClientGroup[],
   driver: Driver,
   expect: readonly Expectation[],
-  modelVersion: ModelVersion | undefined,
 ): { readonly clientGroups: readonly ClientGroup[]; readonly readWarnings: readonly string[] } {
-  const readPreference = getReadPreference(driver, modelVersion);
+  const { readPreference } = driver;
   if (readPreference?.value === undefined) return { clientGroups: groups, readWarnings: [] };
   const { setting, value, primaryLevels, defaultLevel } = readPreference;
   const isOpen = ({ workload }: ClientGroup) =>
     defaultLevel !== undefined && hasDefaultReads(workload);
-  const check = findStrongReadCheck(expect, modelVersion)?.property.name;
+  const check = findStrongReadCheck(expect)?.property.name;
   const clientGroups = groups.map((group) =>
     isOpen(group) && check === undefined
       ? { ...group, workload: withEventualReads(group.workload) }

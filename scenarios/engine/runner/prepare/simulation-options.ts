@@ -3,7 +3,7 @@
 import type { SimulationOptions } from "../../../../sim/kernel/simulation-options.ts";
 import type { Deployment } from "../../../../sim/kernel/system.ts";
 
-type SharedOption = "network" | "placements" | "faults" | "draws" | "labelsEachFault" | "isLeader";
+type SharedOption = "network" | "placements" | "faults" | "draws" | "isLeader";
 
 export const toSimulationOptions = ({
   deployment,
@@ -11,7 +11,6 @@ export const toSimulationOptions = ({
   placements,
   faults,
   draws,
-  labelsEachFault,
   isLeader,
   drawBudget,
 }: Pick<SimulationOptions, SharedOption> & {
@@ -23,7 +22,6 @@ export const toSimulationOptions = ({
   placements,
   faults,
   draws,
-  labelsEachFault,
   isLeader,
   hostable: deployment.hostable ?? [],
   eventBudget: drawBudget,

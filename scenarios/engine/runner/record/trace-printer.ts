@@ -41,8 +41,6 @@ export interface TraceOptions {
   readonly request?: number;
   /** Prints only this role's events. */
   readonly role?: string;
-  /** See `RunOptions`. */
-  readonly endsAsPlanned?: boolean | undefined;
 }
 
 /** @throws RangeError with a user-facing message if the case or role does not exist */
@@ -91,9 +89,9 @@ export function checkTraceSize(scenario: Scenario, options: TraceOptions): void 
 /** How a run ends depends on its checks, so the case is run once more with them. */
 function findEnding(scenario: Scenario, options: TraceOptions): Ending {
   const { chosen, name, assembled } = findCase(scenario, options);
-  const { seed, endsAsPlanned } = options;
+  const { seed } = options;
   try {
-    return runCase(chosen, name, assembled, { ...resultOnly, seed, endsAsPlanned }).ending;
+    return runCase(chosen, name, assembled, { ...resultOnly, seed }).ending;
   } catch {
     // A trace is most useful when a role or a check throws. A role throws again in the trace itself.
     return { end: assembled.phases.end };

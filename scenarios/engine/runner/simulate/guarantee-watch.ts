@@ -157,8 +157,8 @@ export class GuaranteeWatch {
   }
 
   describeRun(): RunConditions {
-    const { system, schedule, deployment, clientGroups, phases, modelVersion } = this.assembled;
-    const { loadEnds, auditAt, end, usesEarlierWaits } = phases;
+    const { system, schedule, deployment, clientGroups, phases } = this.assembled;
+    const { loadEnds, auditAt, end } = phases;
     const observations = this.observe();
     return {
       ...observations,
@@ -170,21 +170,17 @@ export class GuaranteeWatch {
       workloads: clientGroups.map(({ workload }) => workload),
       loadEnds,
       settle: (this.finalReadsAt - loadEnds) as Duration,
-      plannedEnd: (usesEarlierWaits ? this.finalReadsAt : this.plannedReadsAt) + end - auditAt,
+      plannedEnd: this.plannedReadsAt + end - auditAt,
       progressedAt: this.progressedAt,
-      usesEarlierWaits,
-      modelVersion,
     };
   }
 
   /** Only a new low counts as progress, so a backlog that rises and falls cannot prolong the wait. */
   private updateProgress(): RunConditions {
     const run = this.describeRun();
-    const { system, phases } = this.assembled;
-    const backlog =
-      getSystemChecks(system).measureBacklog?.(run.world, phases.usesEarlierWaits) ?? 0;
+    const backlog = getSystemChecks(this.assembled.system).measureBacklog?.(run.world) ?? 0;
     if (backlog < (this.minBacklog ?? backlog)) this.progressedAt = run.world.now;
-    if (!phases.ignoresSaturation) this.drainedAt = getDrainTime(run.world);
+    this.drainedAt = getDrainTime(run.world);
     this.minBacklog = Math.min(backlog, this.minBacklog ?? backlog);
     return { ...run, progressedAt: this.progressedAt };
   }
@@ -195,7 +191,7 @@ export class GuaranteeWatch {
       kind === "recovery" && property.kind === "history" ? getHealingTime(run) : run.loadEnds;
     const { recovery, failover } = getSystemTiming(this.assembled.system);
     // The recovery time allows for delays of up to a failover.
-    const deliveredAt = run.usesEarlierWaits ? -Infinity : findLastDelivery(run, failover);
+    const deliveredAt = findLastDelivery(run, failover);
     // Like a fault, a saturated queue must end before the system can recover.
     return Math.max(
       dueAt?.(run) ?? from + recovery,

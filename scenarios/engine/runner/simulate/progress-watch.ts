@@ -18,7 +18,6 @@ import { getDrainTime } from "../../../../properties/facts/machine-load.ts";
 import { client } from "../../../../sim/client/client.ts";
 import type { FaultPeriod, Operation } from "../../../../sim/client/history.ts";
 import { type FaultSpec, getFaultEnd } from "../../../../sim/faults/schedule.ts";
-import { predates } from "../../../../sim/kernel/model-version.ts";
 import type { Address } from "../../../../sim/kernel/role.ts";
 import type { SimTime } from "../../../../sim/kernel/time.ts";
 import { lengthText } from "../../../../sim/parts/text/number-text.ts";
@@ -64,7 +63,7 @@ export function* watchProgress(
     for (const time of times) {
       yield time as SimTime;
       const whole = describeRun();
-      const run = predates(whole.modelVersion, "0.7.0") ? whole : dropLaterFaults(whole, time);
+      const run = dropLaterFaults(whole, time);
       inspections.push(cores.map((core) => inspectCore(run, core, links)));
     }
     const run = describeRun();

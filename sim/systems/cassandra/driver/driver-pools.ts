@@ -46,7 +46,7 @@ export function onPoolTimer(
   // At the request limit, a new heartbeat gets no stream ID and fails at once.
   const hasFailed = isProbing
     ? !isProbeBlocked
-    : isOpen && listLoads(state, node).some((load) => isAtRequestLimit(state, load));
+    : isOpen && listLoads(state, node).some(isAtRequestLimit);
   if (isProbing && isProbeBlocked) effects.mark("heartbeat-blocked");
   if (!hasFailed) return sendProbe(state, node, effects);
   if (isOpen) effects.mark("heartbeat-failed");

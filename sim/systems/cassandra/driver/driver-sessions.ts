@@ -4,7 +4,6 @@ import type { OutcomeReport } from "../../../client/driver.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import type { RequestId } from "../../../parts/requests/operation.ts";
-import { predatesMeasurements } from "../state.ts";
 import type { DriverEffects, DriverState, NodeLoad, Session } from "./driver-state.ts";
 
 /** Bounds the memory of failures that are never retried. */
@@ -19,8 +18,7 @@ const initialWindow = 14_480;
 /** The approximate size of a prepared statement's frame, without its values. */
 const requestOverhead = 70;
 
-export const isAtRequestLimit = (state: DriverState, { inFlight }: NodeLoad): boolean =>
-  inFlight >= maxInFlight && !predatesMeasurements(state);
+export const isAtRequestLimit = ({ inFlight }: NodeLoad): boolean => inFlight >= maxInFlight;
 
 /**
  * A heartbeat's timeout starts, and an orphan counts, only once the socket has accepted the request
@@ -29,9 +27,7 @@ export const isAtRequestLimit = (state: DriverState, { inFlight }: NodeLoad): bo
 export const isSendBufferFull = (
   state: DriverState,
   { bufferedBytes, sendBufferSize }: NodeLoad,
-): boolean =>
-  bufferedBytes > Math.max(state.setup.config.sendBufferBytes, sendBufferSize) &&
-  !predatesMeasurements(state);
+): boolean => bufferedBytes > Math.max(state.setup.config.sendBufferBytes, sendBufferSize);
 
 export function emptySendBuffer(load: NodeLoad): void {
   load.bufferedBytes = load.unwritten = 0;

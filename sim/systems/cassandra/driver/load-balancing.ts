@@ -3,7 +3,6 @@
 import type { Address } from "../../../kernel/role.ts";
 import { type LocalTime, ms } from "../../../kernel/time.ts";
 import { getReplicas } from "../placement.ts";
-import { predatesMeasurements } from "../state.ts";
 import { isAtRequestLimit } from "./driver-sessions.ts";
 import type { DriverEffects, DriverState, Session } from "./driver-state.ts";
 
@@ -29,7 +28,7 @@ export function chooseCoordinator(
   let untried = skipped === undefined ? state.live : state.live.filter((node) => node !== skipped);
   for (;;) {
     const node = chooseNext(state, session, key, untried, at, effects);
-    if (node === undefined || !isAtRequestLimit(state, session.loads.get(node)!)) return node;
+    if (node === undefined || !isAtRequestLimit(session.loads.get(node)!)) return node;
     untried = untried.filter((each) => each !== node);
   }
 }
@@ -43,13 +42,12 @@ function chooseNext(
   effects: Pick<DriverEffects, "pick">,
 ): Address | undefined {
   // A retry follows the plan of the first attempt, which had all live nodes.
-  const live = predatesMeasurements(state) ? untried : state.live;
+  const { live } = state;
   const replicas =
     key === undefined ? [] : getReplicas(state, key).filter((node) => live.includes(node));
   // A heartbeat also takes a stream ID, so it can make a second silent replica unhealthy.
   const countInFlight = (node: Address): number =>
-    loads.get(node)!.inFlight +
-    (state.pools.get(node)!.isProbing && !predatesMeasurements(state) ? 1 : 0);
+    loads.get(node)!.inFlight + (state.pools.get(node)!.isProbing ? 1 : 0);
   const healthy = replicas.filter(
     (node) =>
       countInFlight(node) < busyThreshold ||

@@ -4,7 +4,7 @@ import { after, type Duration, type LocalTime } from "../../../kernel/time.ts";
 import type { CassandraRejectionReason, CassandraTimeoutReason } from "../errors.ts";
 import type { CassandraEffects } from "../messages.ts";
 import { computeRowBytes, itemValue } from "../rows.ts";
-import { type NodeState, type PaxosCall, predatesMeasurements } from "../state.ts";
+import type { NodeState, PaxosCall } from "../state.ts";
 import { noBallot } from "./ballots.ts";
 import type { Ballot } from "./proposal.ts";
 import { beginStage } from "./rounds.ts";
@@ -44,7 +44,7 @@ export function abandonPaxos(state: NodeState, paxos: PaxosCall, effects: Cassan
   state.paxos.delete(paxos.call);
   reportPaxosTimeout(paxos, effects);
   const isContended = paxos.highest !== noBallot || paxos.hasWaitedForLock;
-  if (isContended && !predatesMeasurements(state)) effects.mark("paxos-contended");
+  if (isContended) effects.mark("paxos-contended");
 }
 
 /**

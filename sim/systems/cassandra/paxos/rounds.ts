@@ -2,7 +2,6 @@
  * Helpers for one Paxos round: its participants, their responses and the state that they report.
  */
 
-import { predates } from "../../../kernel/model-version.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import { majority } from "../../../parts/replication/quorum.ts";
@@ -73,8 +72,7 @@ export function recordPaxosResponse(
 export const isPaxosV2 = ({ setup }: NodeState): boolean => setup.config.paxosVariant === "v2";
 
 /** Earlier releases gave v2 the contention rules of v1. */
-export const hasV2ContentionRules = (state: NodeState): boolean =>
-  isPaxosV2(state) && !predates(state.setup.modelVersion, "0.8.0");
+export const hasV2ContentionRules = (state: NodeState): boolean => isPaxosV2(state);
 
 /**
  * Decides what follows a response to a proposal that has no majority yet. Once a replica may have
@@ -88,7 +86,7 @@ export function classifyProposal(state: NodeState, paxos: PaxosCall): "wait" | "
   const isPreempted = hasV2ContentionRules(state) && responders.length > accepts;
   if (!isPreempted && accepts + outstanding >= needed) return "wait";
   const isEmpty = proposal === undefined;
-  if (isForeignProposal || (isEmpty && predates(state.setup.modelVersion, "0.8.0"))) return "retry";
+  if (isForeignProposal) return "retry";
   if (accepts > 0) return "unknown";
   if (outstanding === 0) return "retry";
   // Only for a write does v2 wait to learn whether every replica rejects it.

@@ -73,8 +73,8 @@ export const routerAdmission = (
   ...(region && { region }),
 });
 
-const getReadRegion = ({ config, modes, region }: RouterAdmission, table: string) =>
-  region !== undefined && hasRegionalReads(config, modes, table) && { region };
+const getReadRegion = ({ modes, region }: RouterAdmission, table: string) =>
+  region !== undefined && hasRegionalReads(modes, table) && { region };
 
 /**
  * Admits a request, charges its minimum cost and returns undefined, or returns the throttling error.

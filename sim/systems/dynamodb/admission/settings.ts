@@ -110,11 +110,6 @@ export const admissionSettings = {
       "without them.",
     source: "assumption: a few hundred round trips between zones",
   }),
-  regionalReadCapacity: onOff({
-    default: true,
-    meaning: "Whether each Region of a strongly consistent global table has its own read capacity.",
-    source: "developer guide, global tables; off when a run of 0.4.0 or earlier is replayed",
-  }),
   admissionCreditUnits: count({
     default: 100,
     meaning:
@@ -129,13 +124,6 @@ export const admissionSettings = {
       "What a request router does when its tokens have expired and the admission server does not respond: continue with its last " +
       "share of the table (last-share), or throttle.",
     source: "assumption, based on static stability (ATC '22, §6.5); §4.2 does not specify it",
-  }),
-  idleRouterFallback: onOff({
-    default: true,
-    meaning:
-      "Whether a request router without recent demand keeps a minimum share of the table while the admission server does not respond.",
-    source:
-      "assumption, based on static stability (ATC '22, §6.5); off when a run of 0.5.0 or earlier is replayed",
   }),
   onDemandScalingDelay: duration({
     default: minutes(30),

@@ -58,9 +58,7 @@ export const createAccount = (server: ServerKnowledge, spec: TableSpec): TableAc
   asks: new Map(),
   reads: Array.from(
     {
-      length: hasRegionalReads(server.setup.config, server.setup.tables, spec.name)
-        ? requiredRegionCount
-        : 1,
+      length: hasRegionalReads(server.setup.tables, spec.name) ? requiredRegionCount : 1,
     },
     () => createDirectionTokens(server, spec, "read"),
   ),

@@ -136,7 +136,7 @@ export function vend(
     tokens.rate > 0 && debt > tokens.rate * toSeconds(config.tokenRequestInterval) + 1;
   const result = {
     granted,
-    share: tokens.rate * Math.max(share, config.idleRouterFallback ? getMinShare(tokens) : 0),
+    share: tokens.rate * Math.max(share, getMinShare(tokens)),
     consumed,
     ...(isDeepInDebt && { debtFor: Math.ceil((debt / tokens.rate) * seconds(1)) as Duration }),
   };

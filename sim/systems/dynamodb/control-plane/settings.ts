@@ -65,12 +65,6 @@ export const healingSettings = {
       "How long a replica that is being built waits for a response from a leader before it gives up.",
     source: "assumption: far longer than any failover",
   }),
-  skipsRemovedReplicas: onOff({
-    default: true,
-    meaning:
-      "Whether elections, disk recovery and request routers stop waiting for a replica that has left its group.",
-    source: "assumption; off when a run of 0.5.0 or earlier is replayed",
-  }),
   logArchiveInterval: duration({
     default: seconds(60),
     min: ms(1),

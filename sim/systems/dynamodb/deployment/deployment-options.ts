@@ -30,8 +30,6 @@ export interface DeploymentOptions {
   readonly routersPerZone: number;
   /** Whether routers start with an empty route cache. */
   readonly coldRouters: boolean;
-  /** Whether storage nodes exchange heartbeats even if they share no replication group. */
-  readonly fullMesh?: boolean;
   readonly warmStart?: boolean;
   readonly leaderOffset?: number | undefined;
   /** Whether tables can be created, updated and deleted during the run. */

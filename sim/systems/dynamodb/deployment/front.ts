@@ -84,8 +84,8 @@ export function frontPlacements(
   if (config.bugs.includes("lookups-stay-in-zone"))
     routerConfig.metadata = [getZonalAddress("metadata", name)];
   const control = options.changingTables ? { control: controlAddress(options) } : {};
-  const otherZones = config.healthChecks ? listOtherZones(name, zones, options) : zones;
-  const site = config.healthChecks && machines === 0 && { clientSite: name };
+  const otherZones = listOtherZones(name, zones, options);
+  const site = machines === 0 && { clientSite: name };
   const { near, far } = listRoutersByProximity(name, otherZones, options);
   const coordinators = listCoordinators(name, zones, options);
   const locate = (kind: string) => ({
@@ -106,8 +106,7 @@ export function frontPlacements(
       setup: {
         config,
         tables: indexTablesByName(tables),
-        ...(spansRegions(options) &&
-          config.regionalReadCapacity && { regions: [...indexZonesByRegion(zones).keys()] }),
+        ...(spansRegions(options) && { regions: [...indexZonesByRegion(zones).keys()] }),
         ...(canCapacityChange(options) && { control: controlAddress(options) }),
       },
     }),

@@ -2,7 +2,6 @@
  * Deploys all DynamoDB components in the zones of a Region. Regions are independent of each other.
  */
 
-import { predates } from "../../../kernel/model-version.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { Deployment, Zone } from "../../../kernel/system.ts";
 import {
@@ -23,7 +22,6 @@ import type { ReplicaSetup } from "../replication-group/setup.ts";
 import { streamConsumer } from "../streams/consumer/consumer.ts";
 import type { ConsumerSetup } from "../streams/consumer/state.ts";
 import type { StreamAppend } from "../streams/messages.ts";
-import { findShardServer, replicatesShards } from "../streams/shard-placement.ts";
 import { streamServer } from "../streams/stream-server.ts";
 import { controlMachines, controlPlacements } from "./control.ts";
 import { type DeploymentOptions, getZonalAddress, streamServers } from "./deployment-options.ts";
@@ -59,7 +57,7 @@ export function deployRegions(
     connections: { timeout: options.config.connectionTimeout },
     ...(options.stored.length === 0 ? {} : { stored: options.stored }),
     entry: Object.assign({}, ...deployments.map(({ entry }) => entry)),
-    ...(options.config.healthChecks && { entryFailover: describeEntryFailover(regions, options) }),
+    entryFailover: describeEntryFailover(regions, options),
   };
 }
 
@@ -84,7 +82,7 @@ function selectRegionOptions(
 }
 
 function deployRegion(zones: readonly Zone[], options: DeploymentOptions): Deployment {
-  const clientRegions = listClientRegions(zones, options.tables, options.config);
+  const clientRegions = listClientRegions(zones, options.tables);
   const layout = layOut(zones, options.tables, 0, options.leaderOffset, clientRegions);
   const machines = zones.flatMap((zone) => [
     ...frontMachines(zone, options),
@@ -134,7 +132,7 @@ function withOpenShards(placements: readonly Placement[]): readonly Placement[] 
 /** If the placement is the leader of a partition with a stream, returns an empty first batch. */
 function describeFirstShard({ role, address, setup }: Placement) {
   if (role !== replica) return [];
-  const { config, firstLeader, derived, partition = "", born = 0 as Lsn } = setup as ReplicaSetup;
+  const { firstLeader, derived, partition = "", born = 0 as Lsn } = setup as ReplicaSetup;
   if (address !== firstLeader || derived?.table.stream === undefined) return [];
   const {
     name: table,
@@ -151,10 +149,7 @@ function describeFirstShard({ role, address, setup }: Placement) {
     splits: [],
     ...(label !== undefined && { label }),
   };
-  const { streams } = derived;
-  return [
-    { servers: replicatesShards(config) ? streams : [findShardServer(partition, streams)], batch },
-  ];
+  return [{ servers: derived.streams, batch }];
 }
 
 // Deploys the stream servers, one per zone, and the customers' stream consumers.
@@ -179,7 +174,7 @@ export function streamPlacements(zones: readonly Zone[], options: DeploymentOpti
         setup: {
           config,
           ...(packing && { packing }),
-          ...(replicatesShards(config) && { peers: servers.filter((each) => each !== address) }),
+          peers: servers.filter((each) => each !== address),
         },
       }),
     ),
@@ -190,8 +185,7 @@ export function streamPlacements(zones: readonly Zone[], options: DeploymentOpti
         role: streamConsumer,
         setup: {
           config,
-          // The fuzzer draws routes, which its seeds did not have up to version 0.8.0.
-          spec: via && !predates(config.modelVersion, "0.9.0") ? { ...spec, via } : spec,
+          spec: via ? { ...spec, via } : spec,
           servers,
         },
       }),

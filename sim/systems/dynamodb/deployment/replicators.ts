@@ -10,7 +10,6 @@ import { formatRegionalTableName, type RegionZones } from "../global-tables/regi
 import type { ReplicationRoute } from "../global-tables/replicator-state.ts";
 import { storageDisk } from "../hardware.ts";
 import { streamConsumer } from "../streams/consumer/consumer.ts";
-import { replicatesShards } from "../streams/shard-placement.ts";
 import {
   type DeploymentOptions,
   listRoutersByProximity,
@@ -76,7 +75,6 @@ export function replicatorPlacements(
         role: streamConsumer,
         setup: { config, spec, servers, replication: route },
       });
-    if (!replicatesShards(config)) return placeReplicator(name, name, replication);
     const standby = `${name}-standby` as Address;
     const nextZone = (zones.findIndex((each) => each.name === zone) + 1) % zones.length;
     return [

@@ -1,6 +1,5 @@
 /** Deploys the storage nodes and their initial replicas. */
 
-import { predates } from "../../../kernel/model-version.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { Zone } from "../../../kernel/system.ts";
 import { type MachineSpec, type Placement, place } from "../../../kernel/topology.ts";
@@ -67,7 +66,7 @@ export function storagePlacements(
     };
     nodeSetups.set(node, {
       ...baseSetup,
-      ...(!options.fullMesh && { sharedGroups: selectCounts(peers, sharedGroups.get(node)) }),
+      ...{ sharedGroups: selectCounts(peers, sharedGroups.get(node)) },
       ...(canCapacityChange(options) && { canCapacityChange: true as const }),
       ...(derived?.size ? { derived } : {}),
       ...omitUndefined({ transactions: listRecoveryManagers(zone, zones, options) }),
@@ -81,7 +80,7 @@ export function storagePlacements(
     options.config.keySalt,
   );
   // Only a node that hosts new tables needs to distinguish a restart from a wipe.
-  const isFormatted = options.changingTables && !predates(config.modelVersion, "0.8.0");
+  const isFormatted = options.changingTables;
   const initialDisk = isFormatted && { disk: [{ kind: "formatted" as const }] };
   return [
     ...[...nodeSetups].map(([node, setup]) =>

@@ -128,7 +128,7 @@ export function onReplicateTimer(
   if (pendingWrite?.request !== undefined) {
     effects.mark("other-region-silent");
     replicating.slotByRequest.delete(pendingWrite.request);
-    leaveRouter(replicating, pendingWrite, state.setup.config);
+    leaveRouter(replicating, pendingWrite);
   }
   send(state, slot, effects);
 }

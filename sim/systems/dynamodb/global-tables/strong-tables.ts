@@ -4,7 +4,6 @@
  * it stores writes and counts toward the quorum, but never becomes the leader or serves requests.
  */
 
-import { predates } from "../../../kernel/model-version.ts";
 import type { Zone } from "../../../kernel/system.ts";
 import { ms } from "../../../kernel/time.ts";
 import type { Config } from "../config.ts";
@@ -26,11 +25,8 @@ export const crossRegionTimeouts: Partial<Config> = {
 export const requiredRegionCount = 3;
 
 /** Each Region serves reads of the table or GSI from its own capacity, but applies every write. */
-export const hasRegionalReads = (
-  { regionalReadCapacity }: Pick<Config, "regionalReadCapacity">,
-  tables: ReadonlyMap<string, TableSpec>,
-  name: string,
-): boolean => regionalReadCapacity && tables.get(name.split("/")[0]!)?.strong !== undefined;
+export const hasRegionalReads = (tables: ReadonlyMap<string, TableSpec>, name: string): boolean =>
+  tables.get(name.split("/")[0]!)?.strong !== undefined;
 
 /**
  * Throws a RangeError if a table combines multi-Region strong consistency with a feature that it
@@ -84,9 +80,8 @@ export function interleaveZonesByRegion(zones: readonly Zone[]): readonly Zone[]
 export function listClientRegions(
   zones: readonly Zone[],
   tables: readonly TableSpec[],
-  { modelVersion }: Pick<Config, "modelVersion">,
 ): readonly string[] {
-  if (predates(modelVersion, "0.9.0") || !tables.some(({ strong }) => strong)) return [];
+  if (!tables.some(({ strong }) => strong)) return [];
   return [...indexZonesByRegion(zones)].flatMap(([region, own]) =>
     own.some(({ clients }) => clients) ? region : [],
   );

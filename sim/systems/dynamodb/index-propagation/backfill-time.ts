@@ -5,9 +5,8 @@
  */
 
 import type { Duration } from "../../../kernel/time.ts";
-import { tableRate } from "../admission/allocation.ts";
 import type { Config } from "../config.ts";
-import { applyDefaultPeaks, countInitialPartitions } from "../partitions.ts";
+import { countInitialPartitions } from "../partitions.ts";
 import type { IndexSpec, TableSpec } from "../tables.ts";
 
 const writeUnitBytes = 1_024;
@@ -18,21 +17,13 @@ export function computeStoredBackfillTime(
   config: Config,
 ): Duration {
   const { bytes } = table;
-  if (!bytes || !config.backfillsStoredData) return 0 as Duration;
+  if (!bytes) return 0 as Duration;
   const { projection = "all", coverage = 1 } = index;
   const { storedItemBytes = writeUnitBytes } = index;
   const projectedBytes =
     projection === "all" ? storedItemBytes : projection === "keys-only" ? 0 : projection.bytes;
   const entryUnits = Math.ceil(Math.min(storedItemBytes, projectedBytes) / writeUnitBytes) || 1;
   const units = (bytes / storedItemBytes) * coverage * entryUnits;
-  const rate = config.unmeteredBackfill
-    ? config.backfillRate * countInitialPartitions(table)
-    : getInitialWriteCapacity(index, config);
+  const rate = config.backfillRate * countInitialPartitions(table);
   return Math.ceil((units / rate) * 1e6) as Duration;
-}
-
-function getInitialWriteCapacity(index: IndexSpec, config: Config): number {
-  const { name, capacity = { mode: "on-demand" } } = index;
-  const [indexTable] = applyDefaultPeaks([{ name, capacity }], config);
-  return Math.max(1, tableRate(indexTable!, "write", config.tableQuota));
 }

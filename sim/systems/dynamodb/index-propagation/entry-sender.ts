@@ -69,7 +69,7 @@ function send(state: ReplicaState, slot: number, effects: ReplicaEffects, at?: L
   const validAt = hasLease ? (pendingWrite.wasTooOld ? undefined : at) : state.leaseEnd;
   const kind = "index-write";
   const write = { kind, request, key, table, value, bytes, source, extras, validAt } as const;
-  const isFree = expired ?? (pendingWrite.scanned && setup.config.unmeteredBackfill);
+  const isFree = expired ?? pendingWrite.scanned;
   const reason = expired ? { expired } : ({ isBackfill: true } as const);
   effects.send(router, isFree ? { ...reason, ...write } : write, bytes);
   const { gsiAttemptTimeout } = setup.config;
@@ -92,8 +92,7 @@ export function onIndexWriteTimer(
   if (pendingWrite.request !== undefined) {
     effects.mark("index-router-silent");
     propagating.slotByRequest.delete(pendingWrite.request);
-    if (!buggy(state, "index-retries-same-router"))
-      leaveRouter(propagating, pendingWrite, state.setup.config);
+    if (!buggy(state, "index-retries-same-router")) leaveRouter(propagating, pendingWrite);
   }
   send(state, slot, effects, at);
 }
@@ -121,10 +120,9 @@ export function handleIndexWriteResponse(
   }
   if (response.kind === "rejected" && response.reason === "invalid") pendingWrite.wasTooOld = true;
   // Timeouts that outlast a failover suggest that this router cannot reach the GSI's leader.
-  const { gsiRouterFailover, routerAttemptTimeout, leaderLease } = state.setup.config;
+  const { routerAttemptTimeout, leaderLease } = state.setup.config;
   const isPersistent = pendingWrite.rejections * routerAttemptTimeout > leaderLease;
-  if (gsiRouterFailover && response.kind === "failed" && isPersistent)
-    leaveRouter(propagating, pendingWrite, state.setup.config);
+  if (response.kind === "failed" && isPersistent) leaveRouter(propagating, pendingWrite);
   scheduleRetry(state, slot, pendingWrite, effects);
   return undefined;
 }

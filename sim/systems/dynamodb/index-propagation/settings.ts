@@ -55,11 +55,6 @@ export const indexSettings = {
     meaning: "Maximum number of writes that one partition propagates to one GSI concurrently.",
     source: "assumption: enough for a partition's 1,000 writes per second at the typical delay",
   }),
-  gsiRouterFailover: onOff({
-    default: true,
-    meaning: "Whether a GSI write that keeps failing is sent through another request router.",
-    source: "assumption; off when a run of 0.5.0 or earlier is replayed",
-  }),
   gsiAttemptTimeout: duration({
     default: ms(1_200),
     meaning: "How long the GSI propagator waits for a router before it tries another one.",
@@ -103,33 +98,16 @@ export const indexSettings = {
       "a delayed older change cannot bring an entry back.",
     source: "assumption: about 50 times the maximum message delay",
   }),
-  gsiRejectsDelayedWrites: onOff({
-    default: true,
-    meaning:
-      "Whether a GSI rejects a new entry that was sent over `gsiTombstonePurgeInterval` ago, because its tombstone may be gone.",
-    source: "assumption; off when a run of 0.5.0 or earlier is replayed",
-  }),
   backfillConcurrency: count({
     default: 32,
     meaning: "Maximum number of items that one partition sends concurrently during a GSI backfill.",
     source: "assumption; the developer guide gives no rate",
-  }),
-  backfillsStoredData: onOff({
-    default: true,
-    meaning: "Whether the backfill of a new GSI takes time for the table's stored size.",
-    source: "developer guide, managing GSIs; off when a run of 0.4.0 or earlier is replayed",
   }),
   backfillRate: count({
     default: 1_000,
     min: 1,
     meaning: "Write units per second at which each table partition backfills its stored size.",
     source: "assumption: a partition's write limit; the developer guide gives no rate",
-  }),
-  unmeteredBackfill: onOff({
-    default: true,
-    meaning:
-      "Whether a backfill consumes no write capacity. If this is off, the GSI's WCU limit its speed.",
-    source: "developer guide, managing GSIs; off when a run of 0.5.0 or earlier is replayed",
   }),
   maxItemCollectionBytes: count({
     default: 10_737_418_240,

@@ -51,6 +51,4 @@ export const mayFollowPurge = (
   { extras }: CurrentItem,
   at: LocalTime,
 ): boolean =>
-  config.gsiRejectsDelayedWrites &&
-  extras?.source === undefined &&
-  at - (validAt ?? at) > config.gsiTombstonePurgeInterval;
+  extras?.source === undefined && at - (validAt ?? at) > config.gsiTombstonePurgeInterval;

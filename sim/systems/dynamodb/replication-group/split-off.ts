@@ -32,7 +32,6 @@ import type {
   Item,
 } from "../messages/records.ts";
 import type { ReplicaEffects } from "../messages.ts";
-import { replicatesShards } from "../streams/shard-placement.ts";
 import { getHostAddress, replicaOn } from "../tables.ts";
 import { announceRoute, sendRouteToNode } from "./route-announcement.ts";
 import type { ReplicaSetup } from "./setup.ts";
@@ -83,8 +82,7 @@ function createChildDisk(
     // The other entries in `consumerPositions` are index lifecycle markers, which the child inherits.
     ...[...(state.consumerPositions ?? [])].filter(([name]) => !consumers.includes(name)),
   ];
-  if (consumers.includes(streamName) && replicatesShards(state.setup.config))
-    followed.push([streamSplit, lsn]);
+  if (consumers.includes(streamName)) followed.push([streamSplit, lsn]);
   const group: GroupState = {
     membership: { lsn, members, roster: members },
     range,

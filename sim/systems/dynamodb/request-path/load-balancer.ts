@@ -93,16 +93,16 @@ function onRequest(
   // Drop network duplicates, because a second router would treat one as a new request.
   if (state.pending.has(request.request)) return;
   if (state.skippedUntil.size > 0) checkSkippedRouters(state, at, effects);
-  const router = pickRouter(state, at);
+  const router = pickRouter(state);
   state.pending.set(request.request, { client, router, request, sent: at });
   effects.send(router, request, computeMessageBytes(request));
   scheduleSweep(state, effects);
 }
 
 /** Picks a router round-robin, preferring this zone, even if all are unresponsive. */
-function pickRouter(state: BalancerState, at: LocalTime): Address {
+function pickRouter(state: BalancerState): Address {
   const { near, far } = state.setup;
-  const choices = [listAvailable(state, near, at), listAvailable(state, far, at), near, far].find(
+  const choices = [listAvailable(state, near), listAvailable(state, far), near, far].find(
     (routers) => routers.length > 0,
   );
   if (choices === undefined)
@@ -112,24 +112,18 @@ function pickRouter(state: BalancerState, at: LocalTime): Address {
   return choices[rotation % choices.length]!;
 }
 
-const listAvailable = (
-  { skippedUntil, setup }: BalancerState,
-  routers: readonly Address[],
-  at: LocalTime,
-) =>
+const listAvailable = ({ skippedUntil, setup }: BalancerState, routers: readonly Address[]) =>
   routers.filter(
     (router) =>
-      (setup.config.healthChecks
-        ? !skippedUntil.has(router)
-        : (skippedUntil.get(router) ?? at) <= at) &&
+      !skippedUntil.has(router) &&
       !(setup.config.bugs.includes("balancer-stays-in-zone") && setup.far.includes(router)),
   );
 
 /** Traffic triggers the health checks, so an idle load balancer needs no timer. */
 function checkSkippedRouters(state: BalancerState, at: LocalTime, effects: BalancerEffects): void {
-  const { healthChecks, routerEjectionTime } = state.setup.config;
+  const { routerEjectionTime } = state.setup.config;
   for (const [router, until] of state.skippedUntil) {
-    if (!healthChecks || until > at) continue;
+    if (until > at) continue;
     state.skippedUntil.set(router, after(at, routerEjectionTime));
     effects.send(router, { kind: "health-check" });
   }
@@ -162,9 +156,9 @@ function onDisconnect(
   if (!routers.includes(peer)) return;
   effects.mark("router-disconnected");
   state.skippedUntil.set(peer, after(at, config.routerEjectionTime));
-  const hasAlternative = listAvailable(state, routers, at).length > 0;
+  const hasAlternative = listAvailable(state, routers).length > 0;
   // A load balancer that is cut off from all routers stays silent, so that its clients leave it.
-  const isCutOff = config.healthChecks && !hasAlternative && reason === "timeout";
+  const isCutOff = !hasAlternative && reason === "timeout";
   for (const [id, { client, router, request }] of [...state.pending]) {
     if (router !== peer) continue;
     state.pending.delete(id);

@@ -122,7 +122,7 @@ export function onWrongPartition(
 
 /** A late redirect can name a removed replica, and no newer route would correct that hint. */
 function dropHintToNonMember(state: RouterState, { route, target }: RoutedRequest): void {
-  if (!state.setup.config.skipsRemovedReplicas || !route || route.members.includes(target!)) return;
+  if (!route || route.members.includes(target!)) return;
   const hint = getLeaderHint(state, route);
   if (hint.leader === target) setLeaderHint(state, hint, route.leader ?? route.members[0]!);
 }

@@ -1,7 +1,7 @@
 /** The settings of load balancers, request routers and metadata servers. */
 
 import { ms, seconds, us } from "../../../kernel/time.ts";
-import { choice, count, duration, onOff, share } from "../../../parts/settings/setting.ts";
+import { choice, count, duration, share } from "../../../parts/settings/setting.ts";
 
 export const requestPathSettings = {
   routerCpuTime: duration({
@@ -87,12 +87,6 @@ export const requestPathSettings = {
     meaning: "CPU time that a load balancer spends per request or response.",
     source:
       "assumption: a round trip from client to router through it takes 0.4 ms, almost all in the network",
-  }),
-  healthChecks: onOff({
-    default: true,
-    meaning:
-      "Whether health checks keep failed load balancers and routers out of a Region's fleet.",
-    source: "AWS's 2025 post-event summary; off when a run of 0.4.0 or earlier is replayed",
   }),
   loadBalancerFailoverTime: duration({
     default: seconds(3),

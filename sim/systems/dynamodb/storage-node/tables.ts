@@ -4,7 +4,6 @@
  * a step with routes creates partitions, and any other step updates a table's definition.
  */
 
-import { predates } from "../../../kernel/model-version.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import type { CurrentCapacity } from "../admission/messages.ts";
@@ -129,10 +128,7 @@ function hostNewPartition(
 
 /** True for a wiped node that cannot yet tell new tables from those that it may have hosted. */
 const needsStepCount = (state: NodeState): boolean =>
-  state.setup.helpers !== undefined &&
-  hasRestarted(state) &&
-  state.stepsBeforeDisk === undefined &&
-  !predates(state.setup.config.modelVersion, "0.9.0");
+  state.setup.helpers !== undefined && hasRestarted(state) && state.stepsBeforeDisk === undefined;
 
 /** Repeats the request of the restart, which may have been lost. Its response has the steps. */
 export function requestStepCount(state: NodeState, effects: NodeEffects): void {

@@ -3,7 +3,6 @@
  * quotas).
  */
 
-import { predates } from "../../../kernel/model-version.ts";
 import type { Address } from "../../../kernel/role.ts";
 import { after, between, type LocalTime, seconds } from "../../../kernel/time.ts";
 import type { Config } from "../config.ts";
@@ -19,7 +18,7 @@ export function admitReader(
   readers: Readers,
   from: Address,
   at: LocalTime,
-  { maxReadersPerShard, maxShardCallsPerSecond, bugs, modelVersion }: Config,
+  { maxShardCallsPerSecond }: Config,
 ): boolean {
   for (const [reader, calls] of readers) {
     const last = calls[calls.length - 1];
@@ -27,9 +26,6 @@ export function admitReader(
   }
   const calls = readers.get(from);
   if (calls === undefined) {
-    // Up to version 0.8.0, a further reader was shut out. It now takes turns.
-    const isFull = predates(modelVersion, "0.9.0") && readers.size >= maxReadersPerShard;
-    if (isFull && !bugs.includes("shard-serves-any-number")) return false;
     readers.set(from, [at]);
     return true;
   }

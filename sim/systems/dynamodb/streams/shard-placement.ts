@@ -3,16 +3,10 @@
  * partition's name decides the order in which readers prefer the servers.
  */
 
-import { predates } from "../../../kernel/model-version.ts";
 import type { Address } from "../../../kernel/role.ts";
 import { keyHash } from "../../../parts/items/key-hash.ts";
 import type { Lsn } from "../../../parts/replication/replicated-log.ts";
-import type { Config } from "../config.ts";
 import type { ShardPosition } from "./messages.ts";
-
-/** Earlier models kept a shard only on its preferred server, and had no standby replicators. */
-export const replicatesShards = ({ modelVersion }: Pick<Config, "modelVersion">): boolean =>
-  !predates(modelVersion, "0.7.0");
 
 /**
  * Returns the partition's preferred server. `servers` must not be empty. The DynamoDB paper does not

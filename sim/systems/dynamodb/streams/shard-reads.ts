@@ -1,6 +1,5 @@
 /** Serves GetShardIterator and GetRecords for a shard (API reference, DynamoDB Streams). */
 
-import { predates } from "../../../kernel/model-version.ts";
 import type { Address } from "../../../kernel/role.ts";
 import { between, type LocalTime } from "../../../kernel/time.ts";
 import { countLeading } from "../../../parts/collections/binary-search.ts";
@@ -147,8 +146,7 @@ function hasTurn(
   at: LocalTime,
 ): boolean {
   const { config } = state.setup;
-  if (predates(config.modelVersion, "0.9.0") || config.bugs.includes("shard-serves-any-number"))
-    return true;
+  if (config.bugs.includes("shard-serves-any-number")) return true;
   state.turns ??= new Map();
   if (!state.turns.has(shard)) state.turns.set(shard, new Map());
   const groups = state.turns.get(shard)!;

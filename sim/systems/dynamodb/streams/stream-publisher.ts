@@ -18,7 +18,6 @@ import { recordConsumerProgress } from "../replication-group/consumer-progress.t
 import { logGroupCommand } from "../replication-group/group-commands.ts";
 import { buggy, type PublisherState, type ReplicaState } from "../replication-group/state.ts";
 import type { CloseShard, ShardSplit, StreamAck, StreamAppend, StreamRecord } from "./messages.ts";
-import { findShardServer, replicatesShards } from "./shard-placement.ts";
 import { toStreamRecord } from "./stream-record.ts";
 
 /** Sends the next batch, unless one is awaiting acknowledgment. */
@@ -38,9 +37,7 @@ export function publishToStream(state: ReplicaState, at: LocalTime, effects: Rep
     buggy(state, "stream-waits-for-all-replicas") &&
     [...state.progress.values()].some(({ persisted }) => persisted <= append.after);
   const { streams } = derivedData;
-  const servers = replicatesShards(state.setup.config)
-    ? streams
-    : [findShardServer(partition, streams)];
+  const servers = streams;
   if (!isHeld) for (const server of servers) effects.send(server, append, bytes);
   const { streamRetryInterval } = state.setup.config;
   effects.setTimer("stream", streamRetryInterval, streamRetryInterval);
@@ -51,9 +48,7 @@ function buildNextBatch(state: ReplicaState, position: Lsn): StreamAppend | unde
   const { derived: derivedData, partition = "", config } = state.setup;
   // The log records where the stream starts if it was enabled after the table was created.
   const since = state.consumerPositions?.get(streamSince);
-  const start = replicatesShards(config)
-    ? Math.max(since ?? 0, state.consumerPositions?.get(streamSplit) ?? 0)
-    : -1;
+  const start = Math.max(since ?? 0, state.consumerPositions?.get(streamSplit) ?? 0);
   const after = Math.max(position, start) as Lsn;
   const end = buggy(state, "stream-shows-uncommitted") ? state.log.last : state.committed;
   const upTo = Math.min(end, after + config.streamPublishBatchSize) as Lsn;
@@ -99,7 +94,7 @@ export function onStreamAcknowledged(
 ): void {
   const { publishing } = state;
   if (publishing === undefined || state.role !== "leader") return;
-  const isReplicated = from !== undefined && replicatesShards(state.setup.config);
+  const isReplicated = from !== undefined;
   const upTo = isReplicated ? countAcknowledgment(state, publishing, from, ack.upTo) : ack.upTo;
   if (upTo === undefined || upTo < publishing.durableUpTo) return;
   publishing.durableUpTo = upTo;

@@ -1,6 +1,5 @@
 /** Measures the round-trip time to each member (driver specification, server selection). */
 
-import { predates } from "../../../kernel/model-version.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { Duration } from "../../../kernel/time.ts";
 import type { Hello, HelloReply } from "../messages.ts";
@@ -30,8 +29,7 @@ export const createPing = (sender: PingSender): Hello => ({
 /** Adds the reply's sample to the average, or pings a member that has none yet. */
 export function noteRoundTrip(sender: PingSender, from: Address, reply: HelloReply): void {
   const { roundTrips, setup } = sender.state;
-  if (setup.config.readPreference === "primary" || predates(setup.config.modelVersion, "0.7.0"))
-    return;
+  if (setup.config.readPreference === "primary") return;
   if (reply.sentAt !== undefined) {
     const sample = readMonotonicTime(sender) - reply.sentAt;
     const average = roundTrips.get(from) ?? sample;

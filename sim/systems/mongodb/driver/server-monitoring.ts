@@ -4,7 +4,6 @@
  * `heartbeatFrequency`. The model requests each periodic reply, which has the same timing.
  */
 
-import { predates } from "../../../kernel/model-version.ts";
 import type { Address, AnyMessage, Disconnect } from "../../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../../kernel/time.ts";
 import type { HelloReply } from "../messages.ts";
@@ -74,8 +73,7 @@ export function runMonitors(sender: MonitoringSender): void {
     effects.mark("monitor-timed-out");
     effects.disconnect(member);
     failMember(sender, member);
-    if (!predates(state.setup.config.modelVersion, "0.8.0"))
-      state.monitors.get(member)!.isReconnecting = true;
+    state.monitors.get(member)!.isReconnecting = true;
   }
   let timerDeadline = Number.POSITIVE_INFINITY;
   for (const [member, monitor] of state.monitors) {

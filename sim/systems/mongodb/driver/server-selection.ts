@@ -3,7 +3,6 @@
  * member for a request.
  */
 
-import { predates } from "../../../kernel/model-version.ts";
 import type { Address, Effects } from "../../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../../kernel/time.ts";
 import type { Get, PageRequest } from "../../../parts/requests/operation.ts";
@@ -139,8 +138,7 @@ export function selectMember(
   const suitable =
     preference === "nearest" ? readable : readable.filter((each) => each !== primary);
   if (suitable.length === 0) return preference === "secondaryPreferred" ? primary : undefined;
-  if (load === undefined || predates(config.modelVersion, "0.7.0"))
-    return suitable[effects.pick(suitable.length)];
+  if (load === undefined) return suitable[effects.pick(suitable.length)];
   // A driver that has just started waits for its first measurement, which is of the nearest member.
   if (load.roundTrips.size === 0) return undefined;
   return pickLessBusy(keepLatencyWindow(suitable, load, config.localThreshold), load, effects);

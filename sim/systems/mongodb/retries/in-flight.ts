@@ -5,7 +5,6 @@
  */
 
 import type { ReportingRequest } from "../../../client/driver.ts";
-import { predates } from "../../../kernel/model-version.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../../kernel/time.ts";
 import type { FailReason, Response } from "../../../parts/requests/operation.ts";
@@ -95,7 +94,7 @@ export function removeTarget(state: InFlightState, attempt: Attempt, from: Addre
  */
 export function cancelAbandonedReads(state: InFlightState, message: MongoRequest): void {
   const { report } = message as ReportingRequest;
-  if (report === undefined || predates(state.setup.config.modelVersion, "0.7.0")) return;
+  if (report === undefined) return;
   for (const { kind, request: id } of report.outcomes) {
     if (kind !== "time-out") continue;
     const isAbandoned = ({ request }: QueuedRequest) =>

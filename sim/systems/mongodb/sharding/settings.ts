@@ -1,7 +1,7 @@
 /** Settings for a sharded cluster. */
 
 import { ms, seconds } from "../../../kernel/time.ts";
-import { count, duration, onOff } from "../../../parts/settings/setting.ts";
+import { count, duration } from "../../../parts/settings/setting.ts";
 
 export const shardingSettings = {
   shards: count({
@@ -17,12 +17,6 @@ export const shardingSettings = {
     max: 7,
     meaning: "Number of members per shard. They are placed in different zones where possible.",
     source: "manual, production architecture of sharded clusters",
-  }),
-  resumesMapRequests: onOff({
-    default: true,
-    meaning:
-      "Whether a primary without current routing metadata requests it after a failed stepdown.",
-    source: "assumption; off when a run of 0.5.0 or earlier is replayed",
   }),
   initiallyPopulatedShards: count({
     default: 0,

@@ -8,7 +8,6 @@
  * trial election (pre-vote), and `state.candidacy` holds those of the real election.
  */
 
-import { predates } from "../../../kernel/model-version.ts";
 import type { Address, DisconnectReason } from "../../../kernel/role.ts";
 import { type Duration, type LocalTime, seconds } from "../../../kernel/time.ts";
 import { majority } from "../../../parts/replication/quorum.ts";
@@ -120,9 +119,7 @@ export function onRivalDisconnect(
   if (!preVoteRound?.awaited.has(peer)) return;
   if (reason !== "refused" && hasFullLeaderRace(setup)) {
     // Each request can cause another reset, so a request to every server would multiply them.
-    const voters = listOtherServers(state).filter(
-      ({ address }) => address === peer || predates(setup.modelVersion, "0.8.0"),
-    );
+    const voters = listOtherServers(state).filter(({ address }) => address === peer);
     return requestVotes(state, preVoteRound.timeline, true, effects, voters);
   }
   preVoteRound.awaited.delete(peer);

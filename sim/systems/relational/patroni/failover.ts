@@ -6,7 +6,6 @@
  * A timeline numbers a primary's tenure, like a Raft term.
  */
 
-import { predates } from "../../../kernel/model-version.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../../kernel/time.ts";
 import type { Lsn } from "../../../parts/replication/replicated-log.ts";
@@ -79,8 +78,7 @@ export function onRenew(
   // If an earlier change is still being written to disk, its completion sends the response.
   if (state.unflushedRenewals) return;
   // etcd commits each update of the leader key to its log, so a slow disk delays the renewal.
-  if (state.setup.config.leaderLockWrites && getOwnSpec(state).isLockServer)
-    persistRenewal(state, from, message, effects);
+  if (getOwnSpec(state).isLockServer) persistRenewal(state, from, message, effects);
   else confirmRenewal(state, from, message, at, effects);
 }
 
@@ -95,7 +93,7 @@ function followInNextLoop(
   effects: ServerEffects,
 ): void {
   const { self, setup, lock, syncKey, isWitness } = state;
-  if (isWitness || syncKey === undefined || predates(setup.modelVersion, "0.8.0")) return;
+  if (isWitness || syncKey === undefined) return;
   const hasExpired = lock.holder === syncKey.leader && lock.until <= at && !lock.isReleased;
   if (!hasExpired || syncKey.leader === self || syncKey.standbys.includes(self)) return;
   const loop = setup.config.leaderLockRenewalInterval;

@@ -4,7 +4,6 @@
  * A server that is itself a member of the lock service needs no read.
  */
 
-import { predates } from "../../../kernel/model-version.ts";
 import type { Address } from "../../../kernel/role.ts";
 import { after, type Duration, type LocalTime, seconds } from "../../../kernel/time.ts";
 import { majority } from "../../../parts/replication/quorum.ts";
@@ -31,9 +30,9 @@ export function readLock(state: ServerState, at: LocalTime, effects: ServerEffec
  * has not run, and demotes it only after the lock service has been silent for `retry_timeout`.
  */
 export function recordMissedLoop(state: ServerState, at: LocalTime): void {
-  const { primaryRetakesLock, retryTimeout } = state.setup.config;
+  const { retryTimeout } = state.setup.config;
   const { isOpen, lockedUntil } = state.primaryState!;
-  if (primaryRetakesLock && readsLock(state) && isOpen && state.loopDue < lockedUntil)
+  if (readsLock(state) && isOpen && state.loopDue < lockedUntil)
     state.runsAsPrimaryUntil = at + retryTimeout;
 }
 
@@ -78,7 +77,6 @@ export function delayDemotion(state: ServerState, effects: ServerEffects): void 
   const { setup, primaryState, lockRead } = state;
   const reachable = lockRead!.responses.size;
   if (reachable === 0 || !primaryState!.isOpen || primaryState!.readDelay !== undefined) return;
-  if (predates(setup.modelVersion, "0.9.0")) return;
   let [untried, timeouts] = [listLockMembers(setup).length, 0];
   while (effects.pick(untried--) >= reachable) timeouts += 1;
   const { leaderLockTtl, leaderLockRenewalInterval, retryTimeout } = setup.config;

@@ -40,34 +40,6 @@ export const lockSettings = {
     meaning: "The zones or machines whose servers are never promoted.",
     source: "Patroni, the tag nofailover",
   }),
-  leaderLockReads: onOff({
-    default: true,
-    meaning:
-      "Whether a server reads the leader lock from a dedicated lock service before it renews or takes it. If off, as in version 0.3.0, standbys rely on the primary's renewals, and a slow lock service causes no timeout.",
-    source: "Patroni, ha.py and its etcd client",
-  }),
-  leaderLockWrites: onOff({
-    default: true,
-    meaning: "Whether a dedicated lock service writes every renewal to disk before it responds.",
-    source: "Patroni, update_leader in etcd.py; off when a run of 0.4.0 or earlier is replayed",
-  }),
-  fullLeaderRace: onOff({
-    default: true,
-    meaning:
-      "Whether servers that return from a crash or a partition compare their logs before one takes an expired lock from a dedicated lock service.",
-    source: "Patroni, is_healthiest_node in ha.py; off when a run of 0.4.0 or earlier is replayed",
-  }),
-  primaryRetakesLock: onOff({
-    default: true,
-    meaning:
-      "Whether a primary that resumes after a pause takes a free lock without a leader race, unless a later timeline exists.",
-    source: "Patroni, is_healthiest_node in ha.py; off when a run of 0.5.0 or earlier is replayed",
-  }),
-  promotionExpires: onOff({
-    default: true,
-    meaning: "Whether a new primary that cannot confirm its lock is demoted before it has served.",
-    source: "Patroni, how it works; off when a run of 0.5.0 or earlier is replayed",
-  }),
   serversPerZone: choice<"one" | "all">({
     default: "one",
     words: ["one", "all"],

@@ -5,7 +5,6 @@
  * standby.
  */
 
-import { predates } from "../../../kernel/model-version.ts";
 import type { Address } from "../../../kernel/role.ts";
 import { type Duration, type LocalTime, ms, seconds } from "../../../kernel/time.ts";
 import { computeFlushedBytes, flushWal } from "../disk.ts";
@@ -58,9 +57,9 @@ function stopServing(state: ServerState, releaseAfter: Duration, effects: Server
  * `wal_sender_timeout`. Assumption: that silence began with the first renewal that failed.
  */
 export function beginShutdownWait(state: ServerState): void {
-  const { config, modelVersion } = state.setup;
+  const { config } = state.setup;
   const { engine, standbyReads, retryTimeout, connectionTimeout } = config;
-  if (engine !== "postgresql" || !standbyReads || predates(modelVersion, "0.8.0")) return;
+  if (engine !== "postgresql" || !standbyReads) return;
   const { standbys, lockedUntil, readDelay = 0 } = state.primaryState!;
   const connected = [...standbys].filter(([, { connection }]) => connection === "open");
   state.shutdownWait = {

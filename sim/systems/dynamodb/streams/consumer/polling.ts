@@ -8,7 +8,7 @@ import { between, type LocalTime, seconds } from "../../../../kernel/time.ts";
 import { isStandingBy } from "../../global-tables/standby-replicator.ts";
 import type { StreamReadRefused } from "../facts.ts";
 import type { IteratorResponse, StreamReadRejected, StreamRecords } from "../messages.ts";
-import { parseShardPartition, replicatesShards } from "../shard-placement.ts";
+import { parseShardPartition } from "../shard-placement.ts";
 import { maxResponseBytes } from "../shard-reads.ts";
 import { sumRecordBytes } from "../stream-record.ts";
 import { beginBatch, finishShard } from "./batch-processing.ts";
@@ -145,7 +145,7 @@ export function onReadRejected(
   if (requestedPosition !== undefined && requestedPosition !== reader.iterator?.after) return;
   reader.requestedAt = undefined;
   // The server is still copying the shard. A new iterator at the latest record would skip records.
-  if (reason === "no-such-shard" && replicatesShards(state.setup.config)) return;
+  if (reason === "no-such-shard") return;
   const fact: StreamReadRefused = { kind: "stream-read-refused" };
   effects.note(fact);
   if (reason === "limit-exceeded") return;

@@ -1,6 +1,5 @@
 /** A stream consumer's in-memory state, as plain data. */
 
-import { predates } from "../../../../kernel/model-version.ts";
 import type { Address, Effects } from "../../../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../../../kernel/time.ts";
 import type { Lsn } from "../../../../parts/replication/replicated-log.ts";
@@ -171,8 +170,7 @@ export function writeCheckpoint(state: ConsumerState, effects: ConsumerEffects):
 }
 
 /** A replicator, and a consumer in a replay of version 0.8.0 or earlier, processes one batch per poll. */
-export const isEventSource = ({ replication, config }: ConsumerSetup): boolean =>
-  replication === undefined && !predates(config.modelVersion, "0.9.0");
+export const isEventSource = ({ replication }: ConsumerSetup): boolean => replication === undefined;
 
 /** Returns the position after which the next read starts. */
 export const getReadPosition = ({ delivery, checkpoint }: ShardReader): Lsn | undefined =>

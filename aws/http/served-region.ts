@@ -68,8 +68,7 @@ export async function openServedRegion(options: ServedOptions): Promise<ServedRe
   const { seed, startTime, tables, intensity, delaysResponses, lag, calm = false } = options;
   const { script = [], folder, leniency, separatesRegions } = options;
   const startedAt = realNow();
-  const store =
-    folder === undefined ? undefined : await openTableStore(folder, startTime, options.warn);
+  const store = folder === undefined ? undefined : openTableStore(folder, options.warn);
   const { account, specs } = await createInitialTables(tables, startTime, { calm, seed, leniency });
   const regionOptions: RegionOptions = {
     seed,

@@ -19,7 +19,6 @@ import { type CommittedWrite, observeCommits } from "./commit-observer.ts";
 import { RecordFile } from "./record-file.ts";
 import { SavedState } from "./saved-state.ts";
 import { formatStreamName } from "./saved-streams.ts";
-import { importTableFiles } from "./table-files.ts";
 import { fitQuotas, restoreTable, settleTable } from "./table-settings.ts";
 
 export const dataFileName = "tables.quorate";
@@ -35,36 +34,32 @@ const compactionSlack = 1 << 20;
  *
  * @throws RangeError if a file is damaged or cannot be read
  */
-export async function openTableStore(
+export function openTableStore(
   folder: string,
-  startTime: number,
   warn: (message: string) => void = () => {},
-): Promise<TableStore> {
+): TableStore {
   const state = new SavedState();
   const file = new RecordFile(join(folder, dataFileName));
   try {
     mkdirSync(folder, { recursive: true });
     if (!existsSync(file.path)) warnOfDynamoDbLocalFiles(folder, warn);
     file.read((record) => state.replay(record));
-    const imported = await importTableFiles(folder, state, startTime, warn);
-    return new TableStore(file, state, { imported, warn });
+    return new TableStore(file, state, warn);
   } catch (error) {
-    if (!(error instanceof Error && "syscall" in error)) throw error;
-    throw new RangeError(`cannot read the tables in ${folder}: ${error.message}`);
+    throw describeReadFailure(folder, error);
   }
 }
+
+export const describeReadFailure = (folder: string, error: unknown): unknown =>
+  error instanceof Error && "syscall" in error
+    ? new RangeError(`cannot read the tables in ${folder}: ${error.message}`)
+    : error;
 
 /** `-dbPath` is an alias of `--keep`, so the folder may have been used by DynamoDB Local. */
 function warnOfDynamoDbLocalFiles(folder: string, warn: (message: string) => void): void {
   const names = readdirSync(folder).filter((name) => name.endsWith(".db"));
   if (names.length === 0) return;
   warn(`${names.join(", ")} was not loaded: Quorate cannot read DynamoDB Local's database files`);
-}
-
-interface Imports {
-  /** The table files that were read at startup and are not in the data file yet. */
-  readonly imported: readonly string[];
-  readonly warn: (message: string) => void;
 }
 
 interface LiveRegion {
@@ -77,19 +72,19 @@ interface LiveRegion {
 }
 
 export class TableStore {
-  private readonly file: RecordFile;
-  private readonly state: SavedState;
-  private readonly imports: Imports;
+  readonly file: RecordFile;
+  readonly state: SavedState;
+  private readonly warn: (message: string) => void;
   private readonly log = new GroupCommit((records) => this.write(records));
   /** Each table's metadata and internal name when it was last compared with the saved state. */
   private readonly lastSeenTables = new Map<string, { table: Table; internalName: string }>();
   private live: LiveRegion | undefined;
   private isClosed = false;
 
-  constructor(file: RecordFile, state: SavedState, imports: Imports) {
+  constructor(file: RecordFile, state: SavedState, warn: (message: string) => void) {
     this.file = file;
     this.state = state;
-    this.imports = imports;
+    this.warn = warn;
   }
 
   /** Resolves if a save fails. No request is answered after that, and `close` reports the cause. */
@@ -105,7 +100,7 @@ export class TableStore {
    */
   restore(account: Account, options: RegionOptions): OpenRegion {
     const { startTime, system, observers = [], calm: savesStreams = false } = options;
-    const { state, file } = this;
+    const { state, file, warn } = this;
     const saved = [...state.tables.values()].map(({ settings }) => settings);
     const restart = savesStreams ? {} : { restoredAt: startTime };
     for (const table of saved)
@@ -126,22 +121,25 @@ export class TableStore {
       this.lastSeenTables.set(name, { table, internalName: region.internalName(name) });
     }
     const hasNewTables = this.collectTableChanges().length > 0;
-    const { imported, warn } = this.imports;
     state.streams.trim(startTime);
     if (!savesStreams && state.streams.bytes > 0)
       warn("the saved stream records were discarded, because they are kept only with --calm");
     const hasGap = !savesStreams && state.streams.interrupt();
-    if (hasNewTables || hasGap || imported.length > 0 || file.size === undefined || file.isTorn) {
-      try {
-        file.rewrite(state.listRecords());
-      } catch (error) {
-        throw this.describeFailure(error);
-      }
-    }
-    if (imported.length > 0) {
-      warn(`imported ${imported.join(", ")}; changes are now saved only in ${file.path}`);
-    }
+    if (hasNewTables || hasGap || file.size === undefined || file.isTorn) this.saveSnapshot();
     return region;
+  }
+
+  /**
+   * Replaces the data file atomically.
+   *
+   * @throws RangeError if the folder cannot be written
+   */
+  saveSnapshot(): void {
+    try {
+      this.file.rewrite(this.state.listRecords());
+    } catch (error) {
+      throw this.describeFailure(error);
+    }
   }
 
   /** Serves a stream request from the saved records, in place of the Region's stream servers. */

@@ -56,7 +56,7 @@ export function checkKeys(
   );
 }
 
-/** Checks only new indexes, because a table that an earlier release saved may repeat a name. */
+/** Applies only to a new index, because a request cannot change an existing projection. */
 export function checkDistinctProjection({ Projection }: LocalIndex): void {
   const names = Projection.NonKeyAttributes ?? [];
   const duplicate = names.find((name, index) => names.indexOf(name) !== index);

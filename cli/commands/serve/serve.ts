@@ -12,6 +12,7 @@ import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import { parseJson } from "../../files/file-schemas.ts";
 import { type Lock, lockFolder } from "../../files/folder-lock.ts";
 import { readText } from "../../files/text-file.ts";
+import { importTableFiles } from "../../migrations/kept-tables/table-files.ts";
 import { calmOption, lagOption, lenientOption } from "../../options/consistency-flags.ts";
 import { readFaultFlags } from "../../options/fault-flags.ts";
 import { parameterOption, parseParameters } from "../../options/parameter-flag.ts";
@@ -117,8 +118,10 @@ async function serve(io: Io, flags: Flags): Promise<void> {
     separatesRegions: flags.separateRegions ?? false,
     warn,
   };
-  const lock = options.folder === undefined ? undefined : await lockKeptFolder(options.folder);
+  const { folder, startTime } = options;
+  const lock = folder === undefined ? undefined : await lockKeptFolder(folder);
   try {
+    if (folder !== undefined) await importTableFiles(folder, startTime, warn);
     await listen(io, options, address, port);
   } catch (error) {
     throw toUsageError(error);

@@ -2,8 +2,8 @@
 
 import { cpSync } from "node:fs";
 import test from "ava";
-import type { JsonObject } from "../../scenarios/inputs/parsing.ts";
-import { createFolder, openFolder } from "./store.test-helper.ts";
+import { createFolder, openFolder } from "../../../aws/storage/store.test-helper.ts";
+import type { JsonObject } from "../../../scenarios/inputs/parsing.ts";
 
 for (const [version, savedEvents] of [
   ["0.2.0", []],

@@ -1,6 +1,6 @@
 import test from "ava";
+import { defineIndex, defineTable } from "../../../aws/storage/store.test-helper.ts";
 import { convertDescription } from "./described-table.ts";
-import { defineIndex, defineTable } from "./store.test-helper.ts";
 
 test("a table that an earlier release saved with a repeated projected name is imported", async (t) => {
   const Projection = { ProjectionType: "INCLUDE", NonKeyAttributes: ["rent", "rent"] };

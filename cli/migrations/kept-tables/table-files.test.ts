@@ -1,15 +1,23 @@
 import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
-import type { JsonObject } from "../../scenarios/inputs/parsing.ts";
-import { createFolder, defineTable, openFolder } from "./store.test-helper.ts";
-import { dataFileName } from "./table-store.ts";
+import { createFolder, defineTable, openFolder } from "../../../aws/storage/store.test-helper.ts";
+import { dataFileName } from "../../../aws/storage/table-store.ts";
+import type { JsonObject } from "../../../scenarios/inputs/parsing.ts";
+import { importTableFiles } from "./table-files.ts";
 
 /** Written by `quorate serve --keep` at commit a6730c8, which cannot load all of them itself. */
-const released = "aws/storage/fixtures/release-a6730c8";
+const released = "cli/migrations/kept-tables/fixtures/release-a6730c8";
 
 const sortItems = (items: readonly object[]): string[] =>
   items.map((item) => JSON.stringify(item)).sort();
+
+async function importAndOpen(folder: string) {
+  const warnings: string[] = [];
+  await importTableFiles(folder, Date.UTC(2027, 0, 1), (message) => warnings.push(message));
+  const server = await openFolder(folder);
+  return { ...server, warnings: [...warnings, ...server.warnings] };
+}
 
 const orders = JSON.stringify(defineTable("orders"));
 
@@ -18,7 +26,7 @@ test("a folder from the earlier release opens completely, and its files stay unc
   cpSync(released, folder, { recursive: true });
   writeFileSync(join(folder, "orders.jsonl.new"), "{ an interrupted save");
   for (const warnings of [1, 0]) {
-    const server = await openFolder(folder);
+    const server = await importAndOpen(folder);
     t.is(server.warnings.length, warnings);
     t.is((await server.listTables()).length, 6);
     for (const name of readdirSync(released)) {
@@ -50,18 +58,18 @@ test("a folder from the earlier release opens completely, and its files stay unc
 test("a file is imported once, so its table stays changed or deleted", async (t) => {
   const folder = createFolder(t);
   writeFileSync(join(folder, "orders.jsonl"), `${orders}\n{"id":{"S":"a"}}\n`);
-  await (await openFolder(folder)).put("orders", "b");
-  const second = await openFolder(folder);
+  await (await importAndOpen(folder)).put("orders", "b");
+  const second = await importAndOpen(folder);
   t.is((await second.scan("orders")).length, 2);
   await second.send("DeleteTable", { TableName: "orders" });
-  t.deepEqual(await (await openFolder(folder)).listTables(), []);
+  t.deepEqual(await (await importAndOpen(folder)).listTables(), []);
 });
 
 test("a copy of a table is skipped with a warning", async (t) => {
   const folder = createFolder(t);
   writeFileSync(join(folder, "backup.jsonl"), `${orders}\n{"id":{"S":"old"}}\n`);
   writeFileSync(join(folder, "orders.jsonl"), `${orders}\n{"id":{"S":"new"}}\n`);
-  const server = await openFolder(folder);
+  const server = await importAndOpen(folder);
   t.regex(server.warnings[0]!, /^backup.jsonl was not loaded/);
   t.deepEqual(await server.scan("orders"), [{ id: { S: "new" } }]);
 });
@@ -81,7 +89,7 @@ for (const [name, content, message] of invalidFiles) {
     const folder = createFolder(t);
     writeFileSync(join(folder, "a.jsonl"), JSON.stringify(defineTable("valid")));
     writeFileSync(join(folder, "orders.jsonl"), content);
-    const error = await t.throwsAsync(openFolder(folder), { instanceOf: RangeError, message });
+    const error = await t.throwsAsync(importAndOpen(folder), { instanceOf: RangeError, message });
     t.true(error.message.startsWith(join(folder, "orders.jsonl")));
     t.false(existsSync(join(folder, dataFileName)));
   });

@@ -5,10 +5,10 @@
  */
 
 import { crc32 } from "node:zlib";
-import { asObject, asObjectArray, type JsonObject } from "../../scenarios/inputs/parsing.ts";
-import { createInitialTables } from "../live/tables.ts";
-import type { Table } from "../operations/tables/table.ts";
-import { settleTable } from "./table-settings.ts";
+import { createInitialTables } from "../../../aws/live/tables.ts";
+import type { Table } from "../../../aws/operations/tables/table.ts";
+import { settleTable } from "../../../aws/storage/table-settings.ts";
+import { asObject, asObjectArray, type JsonObject } from "../../../scenarios/inputs/parsing.ts";
 
 /** @throws RangeError if the description is invalid */
 export async function convertDescription(

@@ -1,43 +1,67 @@
 /**
  * Imports table files: `.jsonl` files with a table description on the first line and one item on
- * each following line. Earlier releases saved tables in this format. A file is imported once and is
+ * each following line. Release 0.1.0 saved tables in this format. A file is imported once and is
  * never changed or deleted.
  */
 
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
+import { type Line, readLines } from "../../../aws/storage/read-lines.ts";
+import type { SavedState } from "../../../aws/storage/saved-state.ts";
+import { describeReadFailure, openTableStore } from "../../../aws/storage/table-store.ts";
 import {
   asObject,
   isObject,
   type JsonObject,
   tryParseJson,
-} from "../../scenarios/inputs/parsing.ts";
-import type { AttributeValue, Document } from "../../sim/systems/dynamodb/documents/document.ts";
-import { readValue } from "../../sim/systems/dynamodb/documents/read-value.ts";
+} from "../../../scenarios/inputs/parsing.ts";
+import type { AttributeValue, Document } from "../../../sim/systems/dynamodb/documents/document.ts";
+import { readValue } from "../../../sim/systems/dynamodb/documents/read-value.ts";
 import { convertDescription } from "./described-table.ts";
-import { type Line, readLines } from "./read-lines.ts";
-import type { SavedState } from "./saved-state.ts";
+
+type Warn = (message: string) => void;
 
 const extension = ".jsonl";
 
 /**
- * Adds the tables of the files that have not been imported yet, and returns the files' names.
+ * Adds the tables of the files that have not been imported yet to the data file, all in one atomic
+ * write. The caller must have locked the folder.
  *
  * @throws RangeError with the file and line, if a file is invalid
  */
 export async function importTableFiles(
   folder: string,
+  startTime: number,
+  warn: Warn = () => {},
+): Promise<void> {
+  try {
+    const names = readdirSync(folder).filter(
+      (name) =>
+        name.endsWith(extension) &&
+        statSync(join(folder, name), { throwIfNoEntry: false })?.isFile(),
+    );
+    if (names.length === 0) return;
+    const store = openTableStore(folder, warn);
+    const imported = await loadTables(folder, names.sort(), store.state, startTime, warn);
+    if (imported.length === 0) return;
+    store.saveSnapshot();
+    warn(`imported ${imported.join(", ")}; changes are now saved only in ${store.file.path}`);
+  } catch (error) {
+    throw describeReadFailure(folder, error);
+  }
+}
+
+/** Returns the names of the files that were loaded. */
+async function loadTables(
+  folder: string,
+  names: readonly string[],
   state: SavedState,
   startTime: number,
-  warn: (message: string) => void,
+  warn: Warn,
 ): Promise<readonly string[]> {
-  const names = readdirSync(folder).filter(
-    (name) =>
-      name.endsWith(extension) && statSync(join(folder, name), { throwIfNoEntry: false })?.isFile(),
-  );
   const imported: string[] = [];
-  for (const name of names.sort()) {
+  for (const name of names) {
     const path = join(folder, name);
     const content = readFileSync(path);
     const hash = createHash("sha256").update(content).digest("hex");

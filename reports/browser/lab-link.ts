@@ -1,22 +1,21 @@
 /** Keeps the lab's state in the URL. */
 
-import { earlierTopology, type LabEdit, type LabState, labLimits } from "./lab-protocol.ts";
+import { type LabState, labLimits } from "./lab-protocol.ts";
 
-const stateKeys = ["scenario", "seed", "lease", "cuts", "faults", "set", "file"] as const;
-const knownKeys = [...stateKeys, "time", "tab", "options", "v"];
+const stateKeys = ["scenario", "seed", "lease", "faults", "start", "set", "file"] as const;
+const knownKeys = [...stateKeys, "cuts", "time", "tab", "options", "v"];
 const maxLength = labLimits.linkCharacters;
 export const linkLimitText = `at most ${maxLength / 1_000},000 characters`;
 
 export interface LabLink {
   readonly state: Partial<LabState>;
-  readonly edits: readonly LabEdit[];
   /** The selected time in seconds. */
   readonly time: number | undefined;
 }
 
 /** Returns the link's state, or the reason why it is invalid. The worker checks the values. */
 export function readLabLink(): LabLink | string {
-  if (history.state) return { state: history.state, edits: [], time: undefined };
+  if (history.state) return { state: history.state, time: undefined };
   const fragment = location.hash.slice(1);
   if (fragment.length > maxLength) return `it is too long: expected ${linkLimitText}`;
   try {
@@ -30,23 +29,23 @@ export function readLabLink(): LabLink | string {
       return `unknown parameter "${key.slice(0, 60)}": expected one of ${knownKeys.join(", ")}`;
     if (query.getAll(key).length > 1) return `it has ${key} twice`;
   }
-  // The options belong to the plan tab.
-  const { tab = "lab", time, options: _, v: version, ...state } = Object.fromEntries(query);
+  const link = Object.fromEntries(query);
+  const { tab = "lab", time, v: version = "2" } = link;
   if (tab !== "lab" && tab !== "plan") return `unknown tab "${tab}": expected lab or plan`;
   if (time !== undefined && !/^\d{1,9}(\.\d+)?$/.test(time))
     return `invalid time "${time}": expected a number of seconds`;
   if (query.has("file") && query.has("scenario")) return "it has both file and scenario";
   if (query.has("cuts") && query.has("faults")) return "it has both cuts and faults";
-  const orphan = ["lease", "cuts", "faults"].find((key) => query.has(key));
+  const orphan = ["lease", "cuts", "faults", "start"].find((key) => query.has(key));
   if (orphan !== undefined && !query.has("scenario")) return `${orphan} needs a scenario`;
-  if (version !== undefined && version !== "2") return `unknown version "${version}": expected 2`;
-  const isEarlier = version === undefined && query.has("seed");
-  const changes = Object.entries(earlierTopology).map(
-    ([key, value]) => [["topology", key], value] as const,
+  if (query.has("start") && query.get("start") !== "fixed")
+    return `unknown start "${query.get("start")}": expected fixed`;
+  if (version !== "2") return `unknown version "${version}": expected 2`;
+  const state = Object.fromEntries(
+    [...query].filter(([key]) => stateKeys.some((each) => each === key)),
   );
   return {
-    state: { ...state, ...(query.has("scenario") && { isEarlier }) },
-    edits: isEarlier && query.has("file") ? [{ kind: "keys", changes }] : [],
+    state: { ...state, ...(Object.keys(state).length > 0 && { link }) },
     time: time === undefined ? undefined : Number(time),
   };
 }
@@ -59,7 +58,7 @@ export function writeLabLink(state: LabState, time: string, isEdit = false): boo
   const tab = new URLSearchParams(location.hash.slice(1)).get("tab") === "plan" ? "tab=plan" : "";
   const query = new URLSearchParams(tab);
   for (const key of stateKeys) if (state[key] !== undefined) query.set(key, state[key]);
-  if (!state.isEarlier) query.set("v", "2");
+  query.set("v", "2");
   query.set("time", time);
   const fits = String(query).length + "&tab=plan".length <= maxLength;
   history[isEdit ? "pushState" : "replaceState"](fits ? null : state, "", `#${fits ? query : tab}`);

@@ -16,14 +16,14 @@ export interface LabState {
   readonly lease?: string;
   /** A JSON list of faults that replaces those of a catalog scenario. */
   readonly faults?: string;
-  /** Links of version 0.2 isolate zones of a catalog scenario for 4 s each: "a@4.8,b@10". */
-  readonly cuts?: string;
-  /** A catalog scenario runs with `earlierTopology`. A file has those keys in its text instead. */
-  readonly isEarlier?: boolean;
+  /** "fixed" runs a catalog scenario with `fixedStart`. A file has those keys in its text instead. */
+  readonly start?: string;
+  /** All parameters of the link that was followed. The worker converts and removes them. */
+  readonly link?: Readonly<Record<string, string>>;
 }
 
-/** How every run started up to version 0.3.0, whose links have no `v`. */
-export const earlierTopology = { placement: "fixed", timerPhases: "fixed", warmStart: false };
+/** The topology keys with which a run starts in the same way on every seed. */
+export const fixedStart = { placement: "fixed", timerPhases: "fixed", warmStart: false };
 
 /** A new value for the key at this path. Without a value, the key is removed. */
 export type KeyChange = readonly [path: readonly string[], value?: unknown];

@@ -46,7 +46,7 @@ export function showControls({ state, controls, choices }: LabView): void {
   for (const element of selectAll("[data-for-file]")) element.hidden = !hasFile;
   getById("lab-edit").hidden = !hasFile && choices === "";
   const download = getById("lab-download");
-  download.hidden = !hasFile && (state.faults ?? state.cuts) === undefined;
+  download.hidden = !hasFile && state.faults === undefined;
   download.textContent = `Download ${hasFile ? "lab.yaml" : "faults.json"}`;
 }
 

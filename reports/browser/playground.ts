@@ -119,8 +119,7 @@ function update(change: Partial<LabState>, ...newEdits: readonly LabEdit[]): voi
   else if (newEdits.length > 0) {
     // The diagram still shows another scenario.
     if (view?.state.scenario !== state.scenario) return;
-    const { cuts: _, ...rest } = state;
-    state = { ...rest, faults: state.faults ?? view.faultList! };
+    state = { ...state, faults: state.faults ?? view.faultList! };
   }
   // A double click must not add the same fault twice, so fault edits are keyed by their content.
   const edits = new Map(
@@ -142,7 +141,7 @@ function followLink(): void {
   if (!hasScenario) editor.value = link.state.file ?? starter.file;
   const state = { seed: starter.seed, ...link.state, ...(!hasScenario && { file: editor.value }) };
   seedInput.value = state.seed;
-  void run({ state, edits: link.edits }, { time: link.time, isLink: true });
+  void run({ state, edits: [] }, { time: link.time, isLink: true });
 }
 
 async function openFile(files: FileList): Promise<void> {

@@ -1,5 +1,6 @@
 /** The script of a report: charts, panels, deep links and buttons. */
 
+import { convertPanelId } from "../../cli/migrations/report-links.ts";
 import {
   enableCopyButtons,
   findEnclosing,
@@ -14,8 +15,7 @@ import { drawForPrinting, mountViewer } from "./viewer.ts";
 
 /** If a page lacks an element such as `case-2-checks-all`, the link leads to `case-2-checks`. */
 function findElementOrAncestor(id: string): HTMLElement | null {
-  // Links of earlier versions name the panels that the timeline replaced.
-  const [, number] = /^case-(\d+)-(?:timeline|latency|messages)$/.exec(id) ?? [];
+  const [, number] = /^case-(\d+)-timeline$/.exec(convertPanelId(id)) ?? [];
   if (number) return findTimeline(Number(number));
   const parentId = id.slice(0, 80).replace(/[-=][^-=]*$/, "");
   return findOrDraw(id) ?? (parentId === id ? null : findElementOrAncestor(parentId));

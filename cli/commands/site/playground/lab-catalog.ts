@@ -7,9 +7,7 @@ import { replaceFaults } from "../../../../scenarios/engine/overrides/fault-repl
 import type { Scenario } from "../../../../scenarios/engine/scenario.ts";
 import { InputError, tryParseJson } from "../../../../scenarios/inputs/parsing.ts";
 import { copyScenarioFile } from "../../../../scenarios/scenario-file/copy.ts";
-import { cut } from "../../../../sim/faults/cut.ts";
 import { readSchedule } from "../../../../sim/faults/read-schedule.ts";
-import { type Duration, seconds } from "../../../../sim/kernel/time.ts";
 import { didYouMean } from "../../../../sim/parts/text/nearest.ts";
 import { editFaultList } from "./lab-edits.ts";
 import { rejectUnknownControls } from "./lab-file.ts";
@@ -45,28 +43,10 @@ export async function loadCatalogScenario(
   rejectUnknownControls(listed, values);
   const scenario = await editScenario(listed, values);
   const state = { ...labState, scenario: name };
-  if (state.cuts) {
-    const entries = [...scenario.faults, ...parseCuts(state.cuts, scenario)];
-    return { scenario: replaceFaults(scenario, entries), state, entries };
-  }
   if (state.faults === undefined) return { scenario, state };
   const faults = edits.length === 0 ? state.faults : editFaultList(state.faults, edits);
   const entries = tryParseJson(faults);
   if (!Array.isArray(entries)) throw new InputError("invalid faults: expected a JSON list");
   const specs = readSchedule(entries);
   return { scenario: replaceFaults(scenario, specs), state: { ...state, faults }, entries };
-}
-
-function parseCuts(text: string, { topology }: Scenario) {
-  const zones = topology.zones.map(({ name }) => name);
-  return text.split(",").map((part) => {
-    const [, zone = "", time] = /^(.+)@(\d{1,9}(?:\.\d+)?)$/.exec(part) ?? [];
-    if (!zones.includes(zone) || zones.length === 1)
-      throw new InputError(
-        `invalid cuts "${part}": expected one of several zones (${zones.join(", ")}) and a time in seconds, such as ${zones[0]}@4.8`,
-      );
-    const from = Math.round(Number(time) * 1e6) as Duration;
-    const groups = [[zone], zones.filter((each) => each !== zone)];
-    return cut({ groups, from, until: (from + seconds(4)) as Duration });
-  });
 }

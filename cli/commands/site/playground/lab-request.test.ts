@@ -110,8 +110,8 @@ for (const [state, message] of [
   [{ file: system, seed: "-1" }, /the seed is "-1"/],
   [{ scenario: "leader-crush" }, /did you mean leader-crash/],
   [{ scenario: "constructor" }, /unknown scenario/],
-  [{ scenario: "leader-crash", cuts: "x@1" }, /invalid cuts "x@1"/],
-  [{ scenario: "leader-crash", cuts: "a@soon" }, /invalid cuts "a@soon"/],
+  [{ scenario: "leader-crash", link: { cuts: "x@1" } }, /invalid cuts "x@1"/],
+  [{ scenario: "leader-crash", link: { cuts: "a@soon" } }, /invalid cuts "a@soon"/],
   [{ scenario: "leader-crash", faults: "{" }, /expected a JSON list/],
   [{ scenario: "leader-crash", lease: "long" }, /leaderLease/],
 ] as const) {

@@ -5,7 +5,8 @@ import { applyDisplayNames } from "../../../../properties/results/display-names.
 import { getCaseLabel, selectLeadCases } from "../../../../properties/results/lead.ts";
 import type { RunRecording } from "../../../../properties/results/run-result.ts";
 import {
-  earlierTopology,
+  fixedStart,
+  type LabEdit,
   type LabRequest,
   type LabState,
   type LabView,
@@ -31,6 +32,7 @@ import type { Scenario } from "../../../../scenarios/engine/scenario.ts";
 import { InputError } from "../../../../scenarios/inputs/parsing.ts";
 import { EntryError } from "../../../../scenarios/scenario-file/entry.ts";
 import { runStudy } from "../../../../scenarios/study/study.ts";
+import { convertLabLink } from "../../../migrations/lab-links.ts";
 import { parseSeed } from "../../../options/seed.ts";
 import { createRunFile } from "../../../run-store/run-record.ts";
 import { describeRunChanges } from "../../run/run-changes.ts";
@@ -169,22 +171,23 @@ export async function runLabSeeds(state: LabState, catalog: Catalog): Promise<st
 
 const readValues = (set: string | undefined) => Object.fromEntries(new URLSearchParams(set));
 
-function listChanges({ set, lease, isEarlier }: LabState, { topology }: Scenario) {
+function listChanges({ set, lease, start }: LabState, { topology }: Scenario) {
   const changes = readValues(set);
   if (lease !== undefined) changes[leaseSetting] = lease;
-  for (const [key, value] of isEarlier ? Object.entries(earlierTopology) : [])
+  for (const [key, value] of start === "fixed" ? Object.entries(fixedStart) : [])
     if (key in topology) changes[`topology.${key}`] = String(value);
   return changes;
 }
 
 async function loadScenario(request: LabRequest, catalog: Catalog): Promise<LoadedScenario> {
-  const { from, ...state } = request.state;
-  const { edits } = request;
+  const loadListed = (state: LabState, edits: readonly LabEdit[] = []) =>
+    loadCatalogScenario(catalog, state, edits, readValues(state.set));
+  const converted = await convertLabLink(request, loadListed);
+  const { from, ...state } = converted.state;
+  const { edits } = converted;
   if (from !== undefined)
     return loadFile({ state: { ...state, file: await copyCatalogFile(catalog, from) }, edits });
-  return state.scenario === undefined
-    ? loadFile(request)
-    : loadCatalogScenario(catalog, state, edits, readValues(state.set));
+  return state.scenario === undefined ? loadFile(converted) : loadListed(state, edits);
 }
 
 async function loadFile({ state, edits }: LabRequest): Promise<LoadedScenario> {

@@ -89,6 +89,10 @@ test.serial("a released link keeps its fingerprint [needs chromium]", async (t) 
   const options = { seed: 7, changes, mode: "fast", record: false } as const;
   const { fingerprint } = runScenario(scenario, options).recording.result;
   t.is(await getFingerprint(), fingerprint);
+  // The address now has the converted link.
+  t.regex(page.url(), /&faults=.*&start=fixed&v=2&/);
+  await page.reload();
+  t.is(await getFingerprint(), fingerprint);
   await click(6, "Heal zone b");
   t.not(await getFingerprint(), fingerprint);
   t.is(await replayDownload(t, page), await getFingerprint());

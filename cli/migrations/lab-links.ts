@@ -1,0 +1,47 @@
+/** Converts the playground links of earlier releases. */
+
+import { fixedStart, type LabRequest, type LabState } from "../../reports/browser/lab-protocol.ts";
+import type { Scenario } from "../../scenarios/engine/scenario.ts";
+import { InputError } from "../../scenarios/inputs/parsing.ts";
+import { cut } from "../../sim/faults/cut.ts";
+import { type Duration, seconds } from "../../sim/kernel/time.ts";
+
+/** Returns a request with the same meaning, and without `state.link`. */
+export async function convertLabLink(
+  request: LabRequest,
+  loadCatalogScenario: (state: LabState) => Promise<{ readonly scenario: Scenario }>,
+): Promise<LabRequest> {
+  const { link, ...given } = request.state;
+  if (link === undefined) return request;
+  let state: LabState = given;
+  let { edits } = request;
+  // Up to 0.3.0, links had no `v`, and every run started in the same way.
+  if (link.v === undefined && link.seed !== undefined) {
+    const changes = Object.entries(fixedStart).map(
+      ([key, value]) => [["topology", key], value] as const,
+    );
+    if (link.scenario !== undefined) state = { ...state, start: "fixed" };
+    if (link.file !== undefined) edits = [{ kind: "keys", changes }, ...edits];
+  }
+  if (link.cuts && state.faults === undefined) {
+    const { scenario } = await loadCatalogScenario(state);
+    const faults = [...scenario.faults, ...parseCuts(link.cuts, scenario)];
+    state = { ...state, faults: JSON.stringify(faults) };
+  }
+  return { state, edits };
+}
+
+/** Links of 0.2.0 isolate zones for 4 s each, in addition to the scenario's faults: "a@4.8,b@10". */
+function parseCuts(text: string, { topology }: Scenario) {
+  const zones = topology.zones.map(({ name }) => name);
+  return text.split(",").map((part) => {
+    const [, zone = "", time] = /^(.+)@(\d{1,9}(?:\.\d+)?)$/.exec(part) ?? [];
+    if (!zones.includes(zone) || zones.length === 1)
+      throw new InputError(
+        `invalid cuts "${part}": expected one of several zones (${zones.join(", ")}) and a time in seconds, such as ${zones[0]}@4.8`,
+      );
+    const from = Math.round(Number(time) * 1e6) as Duration;
+    const groups = [[zone], zones.filter((each) => each !== zone)];
+    return cut({ groups, from, until: (from + seconds(4)) as Duration });
+  });
+}

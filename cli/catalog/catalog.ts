@@ -62,7 +62,7 @@ export async function findScenario(
   }
   if (isDataFile(name) && (io.directory ?? options.text) !== undefined) {
     const { loadDataFile } = await import("./user-scenario/load-data-file.ts");
-    return loadDataFile(io.directory ?? "", name, io.err, undefined, options);
+    return loadDataFile(io.directory ?? "", name, io.err, options);
   }
   if (isFile(name) && io.directory !== undefined) return loadUserScenario(io.directory, name);
   const currentName = resolveScenarioAlias(name);

@@ -67,7 +67,7 @@ async function readTables(directory: string, path: string, given: ParameterValue
     return tables.get(reference)!.described;
   }
   const load = (changes: ParameterValues) =>
-    loadDataFile(directory, path, undefined, {}, { changes, readTable });
+    loadDataFile(directory, path, undefined, { changes, readTable });
   const changes = parseChanges(flags.set);
   const { file } = await load(changes);
   const vary = { ...getFileVariation(file, changes), ...parseVaryFlags(flags.vary) };

@@ -30,7 +30,7 @@ export interface MachineGroup {
   readonly noun: string;
   /** Names that users may try instead, such as that of the real product. */
   readonly suggestedFor?: readonly string[];
-  /** A machine's name in earlier releases. It stands for the group if no machine has it. */
+  /** An alias in stored scenarios. It stands for the group if no machine has this name. */
   readonly formerName?: string;
   has(placement: Placement): boolean;
 }

@@ -85,7 +85,7 @@ export interface SystemChecks extends AnimationChecks, ReadChecks, SetupChecks {
   readFinalState?(run: RunConditions): Omit<FinalState, "at">;
   /**
    * Measures the work that the system still has to do after the workload, in any unit. A run waits
-   * for as long as this keeps falling. Only replays of releases up to 0.5.0 set `usesEarlierWaits`.
+   * for as long as this keeps falling.
    */
   measureBacklog?(world: World): number;
   /** The features of the system's tables, which some metrics need. Defaults to none. */

@@ -90,8 +90,7 @@ test("a write is newer than an unacknowledged one that a read had already return
   t.is(neverBackInTime("eventual").check(history).verdict, "holds");
 });
 
-test("positions stay if they agree with real time, or in the replay of an earlier release", (t) => {
+test("positions stay if they agree with real time", (t) => {
   const ordered = readAfterWrites(2, { 1: 4, 2: 9 });
-  const stored = { ...readAfterWrites(2, { 1: 9, 2: 4 }), modelVersion: "0.6.0" } as const;
-  for (const history of [ordered, stored]) t.is(renumberReusedPositions(history), history);
+  t.is(renumberReusedPositions(ordered), ordered);
 });

@@ -197,7 +197,7 @@ export interface Scenario {
   readonly skippedControlRuns?: number;
   /** Set by `--system`: a longer timeline that covers the failover, unless an option sets the times. */
   readonly extension?: Pick<Scenario, "faults" | "duration"> & { readonly note: string };
-  /** Set by `compare`, and by `replay` for releases up to 0.5.0: identical cases are not merged. */
+  /** Set by `compare`: identical cases are not merged. */
   readonly keepsIdenticalCases?: true;
   /** Set in shrunk scenarios: creates the source of the run's random values. */
   readonly draws?: () => DrawSource;

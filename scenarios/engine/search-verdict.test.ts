@@ -1,6 +1,5 @@
 import test from "ava";
 import * as q from "../../api/index.ts";
-import { getReleaseAdapter } from "../releases/adapters.ts";
 import { decideSearch, type SeedOutcome, seedOutcome } from "./search-verdict.ts";
 
 const createOutcomes = (scenario: string, runs: number, empty: number): SeedOutcome[] =>
@@ -66,11 +65,9 @@ test("a search without faults is unknown if failed writes left durability unchec
   });
 });
 
-test("a user's protocol reads back its writes, except in a run of an earlier release", (t) => {
+test("a user's protocol reads back its writes", (t) => {
   const scenario = createScenario(true);
   t.is(search(scenario).verdict, "broken");
-  const stored = getReleaseAdapter({ version: "0.3.0" }).adaptScenario(scenario);
-  t.like(search(stored), { verdict: "holds", evidence: { writesReadBack: 0 } });
 });
 
 test("a search is unknown if the final reads gave a check of any name nothing to check", (t) => {

@@ -1,6 +1,5 @@
 import test from "ava";
 import { seconds } from "../../sim/kernel/time.ts";
-import { getReleaseAdapter } from "../releases/adapters.ts";
 import { buildScenario } from "../scenario-file/build-scenario.ts";
 import type { ScenarioDescription } from "../scenario-file/schema/description-type.ts";
 import { shortenScenario } from "./overrides/shorten-scenario.ts";
@@ -106,11 +105,6 @@ test("joins that --for or --length cuts off lose no data, and confirm no expecta
     const { verdict, facts } = run(each);
     t.deepEqual([verdict, facts!.writes.losses, facts!.missedFaults], ["unknown", [], 4]);
   }
-});
-
-test("in a replay of 0.4.0, a join that --for cuts off happens while the system settles", (t) => {
-  const released = getReleaseAdapter({ version: "0.4.0" }).adaptScenario(joins);
-  t.like(run(shortenScenario(released, seconds(4))), { fingerprint: "6b2259480185dbc2" });
 });
 
 test("disableEntry disables only the entry at that position", (t) => {

@@ -1,12 +1,14 @@
 import test from "ava";
 import fc from "fast-check";
+import type { Address, Role } from "../../sim/kernel/role.ts";
 import { createSimulation } from "../../sim/kernel/simulation.ts";
 import { type SimTime, seconds } from "../../sim/kernel/time.ts";
+import { place } from "../../sim/kernel/topology.ts";
+import { mapDeployment } from "../engine/overrides/map-deployment.ts";
 import { prepare } from "../engine/runner/prepare/prepare.ts";
 import { toSimulationOptions } from "../engine/runner/prepare/simulation-options.ts";
 import { CheckFailure } from "../engine/testing/check-failure.ts";
 import { simulate } from "../engine/testing/simulate.ts";
-import { getReleaseAdapter } from "../releases/adapters.ts";
 import { buildDescription } from "../scenario-file/build-scenario.ts";
 import { parseScenario } from "../scenario-file/scenario-file.ts";
 import { everyScenarioHolds } from "./every-scenario-holds.ts";
@@ -19,32 +21,40 @@ const check = (keys: object, options: GeneratedOptions) => () =>
 
 const fiveNodes = { topology: { zones: { a: 2, b: 2, c: 1 } }, workload: { rate: 2 } };
 
-/** In the models of 0.7.0, this election never ends. */
-const buildVoteStorm = (...laterFaults: object[]) =>
-  getReleaseAdapter({ version: "0.7.0" }).adaptScenario(
-    build({
-      ...fiveNodes,
-      systems: "postgres",
-      faults: [
-        { at: "1s", crash: "leader" },
-        { at: "1s", "connection-reset": "50%", for: "50s" },
-        ...laterFaults,
-      ],
-      duration: "60s",
+/** After a second, responds to each of its own messages with another one. */
+const echo: Role<Address, { readonly kind: "echo" }, never, object> = {
+  name: "echo",
+  start(self, _setup, _disk, _at, effects) {
+    effects.setTimer("begin", seconds(1), seconds(1));
+    return self;
+  },
+  handle: (self, _event, effects) => effects.send(self, { kind: "echo" }),
+};
+
+function buildStorm(...faults: object[]) {
+  const scenario = build({ systems: "postgres", workload: { rate: 2 }, faults, duration: "60s" });
+  const cases = scenario.cases.map((each) => ({
+    ...each,
+    system: mapDeployment(each.system, (deployment) => {
+      const machine = deployment.machines[0]!.name;
+      const storm = place({ address: "echo" as Address, machine, role: echo, setup: {} });
+      return { ...deployment, placements: [...deployment.placements, storm] };
     }),
-  );
+  }));
+  return { ...scenario, cases };
+}
 
 test("the default budget stops a message storm, and the error names its message [slow]", (t) => {
   t.timeout(300_000);
-  t.throws(() => everyScenarioHolds(fc.constant(buildVoteStorm())), {
-    message: /^A run exceeded its budget of [12],\d{3},\d{3} events .* message was "request-vote"/,
+  t.throws(() => everyScenarioHolds(fc.constant(buildStorm())), {
+    message: /^A run exceeded its budget of [12],\d{3},\d{3} events .* message was "echo"/,
   });
 });
 
 test("the budget also stops the probe that resolves a role after a storm [slow]", (t) => {
-  const storm = buildVoteStorm({ at: "55s", pause: "follower", for: "1s" });
+  const storm = buildStorm({ at: "55s", pause: "follower", for: "1s" });
   const [only] = prepare({ ...storm, drawBudget: 60_000 }, { seed: 1, changes: {} });
-  t.is(only!.assembled.schedule.length, 3);
+  t.is(only!.assembled.schedule.length, 1);
 });
 
 test("the error has the draw's file, and a value of maxEvents with which the draw passes [slow]", async (t) => {

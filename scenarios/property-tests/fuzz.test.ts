@@ -74,7 +74,7 @@ test("one run in 100 may have nothing to check, as in the command [slow]", (t) =
   const unchecked = protocol({ name: "unchecked", deploy: singleCopy().deploy, guarantees: [] });
   // Only odd seeds use datagrams.
   const target: FuzzGenerator = (random, transport) => ({
-    ...draw(random, transport),
+    ...draw(random, transport!, random, {}),
     ...(transport === "datagrams" && { system: unchecked, expect: [] }),
   });
   const seeds = [1, ...Array.from({ length: 99 }, (_, index) => 2 * index + 2)];

@@ -30,7 +30,7 @@ type Changes = Readonly<Record<string, string>>;
 
 /** Placeholders that stand for several words, such as "writes unavailable for 1.5 s". */
 const reservedPhrases = ["outage", "loss", "failover", "cap"] as const;
-/** A file of an earlier release may have a control with a later phrase's name, which then replaces it. */
+/** A control may have the name of a phrase that is not reserved, and then replaces it. */
 export const phrases = [...reservedPhrases, "sustainedShare"] as const;
 
 const listEntries = (document: ParsedDocument): readonly Entry[] =>

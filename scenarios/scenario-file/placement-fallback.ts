@@ -1,6 +1,6 @@
 /**
- * Up to version 0.3.0, every seed had the same placement. A file can rely on it, for example on two
- * keys having the same leader, and then keeps it.
+ * A file can rely on the fixed placement, for example on two keys having the same leader. It then
+ * keeps that placement for every seed.
  */
 
 import { filterEffectiveFaults } from "../../properties/generators/fault-atlas.ts";

@@ -24,7 +24,6 @@ export const parseOptionKeys: OptionKeys<ParseScenarioOptions> = {
   name: true,
   onNote: true,
   readTable: true,
-  singlePartition: true,
 };
 
 /**
@@ -71,7 +70,7 @@ export function makeEditable<Built extends Scenario>(
   adapt = (edited: Scenario) => edited,
 ): Built {
   fileEditors.set(built, async (edits) =>
-    adapt(attachNotes(await parseScenarioFile(text, { ...options }, edits))),
+    adapt(attachNotes(await parseScenarioFile(text, options, edits))),
   );
   return built;
 }

@@ -63,8 +63,6 @@ export interface ParseScenarioOptions {
    * `parseTable(text).described`, from `quorate/tools`. If omitted, the table must be inline.
    */
   readonly readTable?: TableReader;
-  /** Reads `dynamodb` as `dynamodb-partition`, to replay a run of version 0.2.0. */
-  readonly singlePartition?: boolean;
 }
 
 /** The text of a scenario, and its parsed form. */
@@ -154,7 +152,7 @@ function readCase(opened: OpenedCase, modules: SystemModules): ParsedCase {
   const { source, edits, document, fileCase, tables, setup } = opened;
   const file = new Entry(document);
   const { text, options } = source;
-  const { name = defaultFileName, singlePartition } = options;
+  const { name = defaultFileName } = options;
   const { fields, faults, layout, load } = setup;
   const { workload, duration } = load;
   const { topology } = layout;
@@ -164,7 +162,7 @@ function readCase(opened: OpenedCase, modules: SystemModules): ParsedCase {
     fields.systems ??
     fileCase?.entry.fail("the case has no system: expected a key such as system: mongodb") ??
     file.fail(`the file lists no systems: ${missingSystems}`);
-  const all = readSystems(systemList, { ...setup }, modules, singlePartition);
+  const all = readSystems(systemList, setup, modules);
   if (fileCase && all.length > 1)
     systemList.fail("a case runs one system: list only one here, and give other cases a system");
   const layoutSettings = [...listLayoutSettings(layout, file), ...listDynamoTimeouts(layout, file)];

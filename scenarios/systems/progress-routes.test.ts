@@ -5,7 +5,6 @@ import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import { seconds } from "../../sim/kernel/time.ts";
 import { fuzzScenario } from "../engine/fuzz/fuzz-scenario.ts";
 import { simulate } from "../engine/testing/simulate.ts";
-import { getReleaseAdapter } from "../releases/adapters.ts";
 import { buildScenario } from "../scenario-file/build-scenario.ts";
 import { fuzzGenerators } from "./registry/fuzz-generators.ts";
 
@@ -66,7 +65,6 @@ for (const [bug, fault] of [
 test("GSI writes leave a router that cannot reach other zones [slow]", (t) => {
   const fault = block(["router-a-1"], ["b", "c"]);
   t.like(check(fault), { verdict: "holds" });
-  t.like(check(fault, { gsiRouterFailover: "off" }), { verdict: "broken" });
 });
 
 for (const [database, seeds] of [
@@ -79,19 +77,13 @@ for (const [database, seeds] of [
   });
 }
 
-for (const [title, database, seed, setting] of [
-  ["a new primary that receives nothing is demoted", "relational", 840_035, "promotionExpires"],
-  [
-    "a shard requests its metadata after a failed stepdown",
-    "mongodb",
-    840_087,
-    "resumesMapRequests",
-  ],
+for (const [title, database, seed] of [
+  ["a new primary that receives nothing is demoted", "relational", 840_035],
+  ["a shard requests its metadata after a failed stepdown", "mongodb", 840_087],
 ] as const) {
   test(`${title} [check]`, (t) => {
     const scenario = fuzzScenario(database, fuzzGenerators.get(database)!);
     t.is(simulate(scenario, { seed }).verdict, "holds");
-    t.is(simulate(scenario, { seed, settings: { [setting]: "off" } }).verdict, "broken");
   });
 }
 
@@ -100,13 +92,9 @@ test("no failover is required if only a standby that is never promoted has the w
   for (const seed of [840_154, 840_258]) t.is(simulate(scenario, { seed }).verdict, "holds");
 });
 
-test("a fuzz run of version 0.5.0 keeps its lasting outage and gets no lasting one-way partition", async (t) => {
-  const { databases, createScenario } = await getReleaseAdapter({ version: "0.5.0" }).loadFuzzer!();
-  const listFaults = (generators: typeof databases, seed: number) =>
-    createScenario("mongodb", generators.get("mongodb")!).generate!(seed, {}).faults;
-  t.deepEqual(listFaults(databases, 5), listFaults(fuzzGenerators, 5));
-  t.like(listFaults(fuzzGenerators, 7).at(-1), { kind: "one-way-cut" });
-  t.deepEqual(listFaults(databases, 7), listFaults(fuzzGenerators, 7).slice(0, -1));
+test("a fuzz run can have a lasting one-way partition", (t) => {
+  const { faults } = fuzzScenario("mongodb", fuzzGenerators.get("mongodb")!).generate!(7, {});
+  t.like(faults.at(-1), { kind: "one-way-cut" });
 });
 
 test("a Dynamo coordinator that receives forwarded writes but cannot respond is no false alarm [slow]", (t) => {

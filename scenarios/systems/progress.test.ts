@@ -4,7 +4,6 @@ import { mapScenario } from "../engine/scenario.ts";
 import { CheckFailure } from "../engine/testing/check-failure.ts";
 import { simulate } from "../engine/testing/simulate.ts";
 import { fuzz } from "../property-tests/fuzz.ts";
-import { getReleaseAdapter } from "../releases/adapters.ts";
 import { buildScenario } from "../scenario-file/build-scenario.ts";
 import { fuzzGenerators } from "./registry/fuzz-generators.ts";
 
@@ -85,11 +84,6 @@ test("a lack of progress shrinks to one fault and replays [slow]", (t) => {
   t.is(simulate(shrunk, { seed, settings }).verdict, "broken");
 });
 
-test("a fuzz run of version 0.4.0 gets no lasting fault", async (t) => {
-  const { databases, createScenario } = await getReleaseAdapter({ version: "0.4.0" }).loadFuzzer!();
-  t.like(createScenario("dynamo", databases.get("dynamo")!).generate!(3, {}), { duration: 1e6 });
-});
-
 test("writes that outlast the router's timeout because of synchronous GSIs are no false alarm [slow]", (t) => {
   const scenario = fuzzScenario("dynamodb", fuzzGenerators.get("dynamodb")!);
   t.is(simulate(scenario, { seed: 392 }).verdict, "holds");
@@ -102,13 +96,7 @@ test("a retried put that another Region overtakes is no false alarm [slow]", (t)
 
 test("two of three replicas elect a leader after a handover between them is lost [slow]", (t) => {
   const scenario = fuzzScenario("dynamodb", fuzzGenerators.get("dynamodb")!);
-  // The seeds lose the handover only with the packet loss of that release.
-  const released = mapScenario(scenario, getReleaseAdapter({ version: "0.7.0" }).adaptScenario);
-  for (const seed of [794, 837]) {
-    t.is(simulate(scenario, { seed }).verdict, "holds");
-    t.is(simulate(released, { seed }).verdict, "holds");
-    t.is(simulate(released, { seed, settings: { preVoteAsksSuccessor: "off" } }).verdict, "broken");
-  }
+  for (const seed of [794, 837]) t.is(simulate(scenario, { seed }).verdict, "holds");
 });
 
 test("an idle group elects a leader after a drained one hands over to a killed follower [slow]", (t) => {
@@ -124,19 +112,12 @@ test("an idle group elects a leader after a drained one hands over to a killed f
       { at: "8s", "add-index": { name: "added", partitionKey: "owner" } },
     ],
   });
-  const check = (drainedLeaderAlertsPeers: string) =>
-    simulate(scenario, { seed: 910209, settings: { drainedLeaderAlertsPeers } }).verdict;
-  t.deepEqual([check("on"), check("off")], ["holds", "broken"]);
+  t.is(simulate(scenario, { seed: 910209 }).verdict, "holds");
 });
 
 test("three MongoDB secondaries that replicate from one another return to the primary [slow]", (t) => {
   const scenario = fuzzScenario("mongodb", fuzzGenerators.get("mongodb")!);
   t.is(simulate(scenario, { seed: 535 }).verdict, "holds");
-  // The seed forms the cycle only with the driver's messages of that release.
-  const released = mapScenario(scenario, getReleaseAdapter({ version: "0.6.0" }).adaptScenario);
-  const settings = { leavesLongSyncCycles: "off" };
-  t.is(simulate(released, { seed: 535 }).verdict, "holds");
-  t.is(simulate(released, { seed: 535, settings }).verdict, "broken");
 });
 
 test("TTL deletions that wait for a GSI do not count toward its backlog limit [slow]", (t) => {
@@ -146,9 +127,8 @@ test("TTL deletions that wait for a GSI do not count toward its backlog limit [s
 
 test("a stream may lag in a run that exceeds its event budget [slow]", (t) => {
   const scenario = fuzzScenario("dynamodb", fuzzGenerators.get("dynamodb")!);
-  // The seed exceeds the budget only with the streams of that release.
-  const released = mapScenario(scenario, getReleaseAdapter({ version: "0.6.0" }).adaptScenario);
-  t.is(simulate(released, { seed: 840_815 }).verdict, "unknown");
+  const limited = mapScenario(scenario, (each) => ({ ...each, eventBudget: 8_000 }));
+  t.is(simulate(limited, { seed: 840_815 }).verdict, "unknown");
 });
 
 const lateRecoveries = [

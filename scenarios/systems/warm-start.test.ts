@@ -1,7 +1,6 @@
 /** Every cluster is already running at time 0, so an early fault has the same effect as a later one. */
 
 import test from "ava";
-import type { ModelVersion } from "../../sim/kernel/model-version.ts";
 import { simulate } from "../engine/testing/simulate.ts";
 import { parseScenario } from "../scenario-file/scenario-file.ts";
 
@@ -29,10 +28,9 @@ interface Experiment {
   readonly system: keyof typeof faultLengths;
   readonly fault: string;
   readonly settings?: object;
-  readonly modelVersion?: ModelVersion;
 }
 
-async function runSeeds({ system, fault, settings = {}, modelVersion }: Experiment, start: number) {
+async function runSeeds({ system, fault, settings = {} }: Experiment, start: number) {
   const length = faultLengths[system];
   const file = {
     systems: [system],
@@ -42,10 +40,7 @@ async function runSeeds({ system, fault, settings = {}, modelVersion }: Experime
     duration: `${start + length + 1}s`,
     ending: { settle: "1s" },
   };
-  const scenario = {
-    ...(await parseScenario(JSON.stringify(file))),
-    ...(modelVersion && { modelVersion }),
-  };
+  const scenario = await parseScenario(JSON.stringify(file));
   return seeds.map((seed) => simulate(scenario, { seed }).cases[0]!.measures);
 }
 
@@ -76,12 +71,3 @@ test.serial(
     t.deepEqual(await listChanges({ system: "postgres", fault: "crash", settings }), []);
   },
 );
-
-test.serial("the comparison detects the cold starts of release 0.7.0 [slow]", async (t) => {
-  for (const system of ["postgres", "cassandra:ALL"] as const)
-    t.notDeepEqual(
-      await listChanges({ system, fault: "crash", modelVersion: "0.7.0" }),
-      [],
-      system,
-    );
-});

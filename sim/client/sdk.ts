@@ -10,7 +10,6 @@ import {
   type DriverDefaults,
   plainRetries,
   type RetryPolicy,
-  type SdkPresets,
   type SourcedDefaults,
 } from "./retry-policy.ts";
 import {
@@ -42,8 +41,6 @@ export interface SdkOptions {
   readonly usesSdkTimeout?: boolean;
   /** The run's settings name an SDK. */
   readonly isChosen?: boolean;
-  /** Replaces the driver's presets. */
-  readonly presets?: SdkPresets["figures"] | undefined;
 }
 
 /** An SDK without this timeout must not inherit that of the SDK that it replaces. */
@@ -59,7 +56,7 @@ export function applyClientChanges(
   settings: ClientSettings,
   given: Partial<AliasedClientSettings> = {},
   policy = plainRetries,
-  { usesSdkTimeout = false, presets = policy.sdks?.figures }: SdkOptions = {},
+  { usesSdkTimeout = false }: SdkOptions = {},
 ): ClientSettings {
   const changes = mergeClientChanges(given);
   const { sdk } = changes;
@@ -76,7 +73,7 @@ export function applyClientChanges(
       `invalid value "${sdk}" for setting client.sdk: expected ${parsed.expected}`,
     );
   }
-  const preset = mergeClientChanges(presets?.[sdk]);
+  const preset = mergeClientChanges(policy.sdks?.figures[sdk]);
   const { retries } = settings;
   const timeout = (usesSdkTimeout ? preset.timeout : undefined) ?? settings.timeout;
   const retrySettings = { ...defaults(clientSettings), ...unlimitedWait, ...preset };

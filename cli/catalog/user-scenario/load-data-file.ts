@@ -68,7 +68,6 @@ export async function loadDataFile(
   directory: string,
   path: string,
   err?: Io["err"],
-  options: ParseScenarioOptions = {},
   {
     systems,
     changes = {},
@@ -88,7 +87,7 @@ export async function loadDataFile(
   const edits = /\bcontrols\b/.test(text) ? changes : selectPaths(changes);
   const given = fileTables?.filter(({ scenario }) => scenario === path) ?? [];
   const tables = remoteText === undefined && given.length > 0 ? given : remoteTables;
-  const key = JSON.stringify([options, edits, location, path, remoteText === undefined, tables]);
+  const key = JSON.stringify([edits, location, path, remoteText === undefined, tables]);
   let file = ownReader ? undefined : loaded.get(key);
   if (file === undefined || !isCurrent(file, location, text)) {
     const texts = new Map([[location, text]]);
@@ -96,13 +95,13 @@ export async function loadDataFile(
       remoteText === undefined && given.length === 0
         ? /\btable\b/.test(text) && (await createTableReader(dirname(location), texts, ownReader))
         : tables && ((reference: string) => findStoredTable(tables, reference));
-    const all = { name: path, ...(readTable && { readTable }), ...options };
-    const parsed = await parseScenarioFile(text, all, edits).catch(async (error) => {
+    const options = { name: path, ...(readTable && { readTable }) };
+    const parsed = await parseScenarioFile(text, options, edits).catch(async (error) => {
       if (!(error instanceof EntryError)) return rejectAsUsage(error);
       const { listAllErrors } = await import("./file-errors/all-errors.ts");
-      throw new UsageError(await listAllErrors(error, text, all, edits), { cause: error });
+      throw new UsageError(await listAllErrors(error, text, options, edits), { cause: error });
     });
-    file = { texts, options: all, ...parsed };
+    file = { texts, options, ...parsed };
     if (!ownReader) loaded.set(key, file);
   }
   const { scenario } = file;

@@ -187,7 +187,7 @@ export const cassandraChecks: SystemChecks = withEstimatedDeadlines({
   hidesCounterValues: true,
   readFinalState,
   timing: cassandraTiming,
-  measureBacklog: (world) => countHints(world),
+  measureBacklog: countHints,
   recorders: (loadEnds, permanent) => [
     recordCassandra(),
     recordDiskBacklog(node),

@@ -335,7 +335,7 @@ export function explainUnavailability(run: RunConditions): string | undefined {
 }
 
 export const getReplayDueTime = (run: RunConditions): number =>
-  run.loadEnds + computeReplayTime(getConfig(run)) + 0;
+  run.loadEnds + computeReplayTime(getConfig(run));
 
 export const getTimeoutDueTime = (run: RunConditions): number =>
-  run.loadEnds + Math.max(computeRecoveryTime(getConfig(run)), 0);
+  run.loadEnds + computeRecoveryTime(getConfig(run));

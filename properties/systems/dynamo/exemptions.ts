@@ -43,13 +43,8 @@ export function getRecoveryDueTime(run: RunConditions): number {
   const recovered = run.loadEnds + dynamoTiming(run.settings).recovery;
   if (!run.marks.has("ring-joined")) return recovered;
   const lastJoin = joinTimes ? Math.max(...Object.values(joinTimes)) : config.joinAfter;
-  const joinDelay = Math.max(0, lastJoin + 0 - run.loadEnds);
+  const joinDelay = Math.max(0, lastJoin - run.loadEnds);
   return recovered + joinDelay + computeGossipTime(config, machines.length);
-}
-
-/** Only 0.7.0 allowed for a final read that marks a healthy peer as failed. */
-export function getPeerRecoveryDueTime(run: RunConditions): number {
-  return getRecoveryDueTime(run);
 }
 
 const mayHaveMissedWrites = ({ faults, marks }: RunConditions): boolean =>

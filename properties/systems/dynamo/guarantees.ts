@@ -16,7 +16,6 @@ import {
   explainStaleReads,
   explainWeakWrites,
   getConvergenceDueTime,
-  getPeerRecoveryDueTime,
   getRecoveryDueTime,
 } from "./exemptions.ts";
 import { dynamoMachinesRecover } from "./finals/dynamo-machines-recover.ts";
@@ -92,7 +91,7 @@ export const dynamoGuarantees: readonly Guarantee[] = [
     kind: "recovery",
     property: dynamoMachinesRecover,
     scope: "Holds for any R and W, under all faults.",
-    dueAt: getPeerRecoveryDueTime,
+    dueAt: getRecoveryDueTime,
     precedesFinalReads: true,
   },
   {

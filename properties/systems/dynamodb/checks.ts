@@ -189,7 +189,6 @@ const faultTargets: FaultTargetChecks = {
     "stream-consumers": {
       ...groupConsumers("stream consumer", false),
       suggestedFor: ["lambda"],
-      // Up to version 0.8.0, one consumer stood for all mappings of a table file.
       formerName: "reader",
     },
     replicators: groupConsumers("replicator", true),

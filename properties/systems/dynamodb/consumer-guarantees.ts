@@ -55,7 +55,6 @@ function explainMismatch({ setup, skipped }: Readonly<ConsumerState>): string | 
 function getRetryTime(setup: ConsumerSetup): number | undefined {
   const { spec, config } = setup;
   if (spec.poison === undefined) return 0;
-  if (!isEventSource(setup)) return undefined;
   const { retries = Infinity, maxAge = Infinity } = spec;
   const attempt = config.consumerMaxBackoff + config.consumerProcessingTime;
   const time = Math.min(retries * attempt, maxAge + attempt);

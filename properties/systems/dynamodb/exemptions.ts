@@ -52,8 +52,8 @@ const hadFailover = ({ world }: RunConditions): boolean =>
     .some(({ starts, state }) => starts > 1 || getBallotRound(state.promised) > 1);
 
 export const unsafeQuorum: Exemption = (run) => {
-  const isExposed = weakWrites(run) !== undefined && run.faults.length > 0;
-  if (isExposed && hadFailover(run)) return weakWrites(run);
+  const reason = weakWrites(run);
+  if (reason !== undefined && run.faults.length > 0 && hadFailover(run)) return reason;
   const disk = listLossyDisks(run).find(({ machine }) => machine.startsWith("storage-"));
   return disk && `the disk of ${disk.machine} loses writes that it reported as flushed`;
 };

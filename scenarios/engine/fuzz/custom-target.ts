@@ -29,8 +29,8 @@ import { type Case, readScenario, type Scenario, scenario } from "../scenario.ts
 import { type Calibration, calibrate } from "./calibration.ts";
 import { allowsEarlyFinalReads, withDefaultChecks } from "./default-checks.ts";
 import { drawNetwork } from "./draw-network.ts";
-import type { FuzzGenerator } from "./fuzz-scenario.ts";
-import { type BusyPeriod, drawRunShape, largeRun, type RunShape } from "./run-shape.ts";
+import type { FuzzGenerator, RunGenerator } from "./fuzz-scenario.ts";
+import { type BusyPeriod, drawRunShape, type RunShape } from "./run-shape.ts";
 
 export type CustomTarget = System | Scenario | FuzzGenerator;
 
@@ -45,15 +45,12 @@ type Template = Pick<Scenario, "cases" | "workload" | "tenants" | "client" | "sw
  *
  * @throws RangeError if every case of a scenario expects a failure
  */
-export function customGenerator(
-  target: CustomTarget,
-  createGenerator: (template: Template, chosen: Case) => FuzzGenerator = createCaseGenerator,
-): FuzzGenerator {
+export function customGenerator(target: CustomTarget): RunGenerator {
   if (typeof target === "function") {
-    return (random, transport, variationStream) => {
+    return (random, transport) => {
       const run = target(random, transport);
       return {
-        ...(variationStream && { eventBudget: maxEventBudget }),
+        eventBudget: maxEventBudget,
         ...run,
         system: withFlushTime(run.system),
         ...((run.workload || run.tenants?.length) && {
@@ -70,7 +67,7 @@ export function customGenerator(
     );
   }
   const generators = cases.map((chosen) => ({
-    generate: createGenerator(template, chosen),
+    generate: createCaseGenerator(template, chosen),
     unchecked: [...(chosen.unchecked ?? []), ...listOmitted(template.cases, [chosen])],
   }));
   return (random, ...streams) => {
@@ -79,8 +76,7 @@ export function customGenerator(
   };
 }
 
-/** @param assumesClients keeps clients and their checks, as releases up to 0.4.0 did */
-export function createCaseGenerator(template: Template, chosen: Case): FuzzGenerator {
+function createCaseGenerator(template: Template, chosen: Case): RunGenerator {
   const { topology, client, swarm, settle } = template;
   const { system, workload = template.workload, tenants = template.tenants ?? [] } = chosen;
   const workloadCount = Math.max(1, tenants.length + (workload === undefined ? 0 : 1));
@@ -90,11 +86,10 @@ export function createCaseGenerator(template: Template, chosen: Case): FuzzGener
   const { recovery } = getSystemTiming(system);
   const readsEarly = allowsEarlyFinalReads(chosen);
   const calibrations = new Map<string, Calibration>();
-  return (random, _transport, variationStream, changes = {}) => {
+  return (random, _transport, variationStream, changes) => {
     const calibrateWith = (settings: object): Calibration => {
       const key = JSON.stringify(settings);
-      if (!calibrations.has(key))
-        calibrations.set(key, calibrateCase(template, chosen, !!variationStream, settings));
+      if (!calibrations.has(key)) calibrations.set(key, calibrateCase(template, chosen, settings));
       return calibrations.get(key)!;
     };
     // A seed's faults must not depend on the settings, but a setting can add or remove a handler.
@@ -102,7 +97,7 @@ export function createCaseGenerator(template: Template, chosen: Case): FuzzGener
     const { hasHeartbeats } = calibration;
     const hasWorkload = workload !== undefined || tenants.length > 0;
     const hasClients = hasWorkload && !calibrateWith(changes).rejectsClients;
-    const shape = variationStream ? drawRunShape(variationStream, hasHeartbeats) : largeRun;
+    const shape = drawRunShape(variationStream, hasHeartbeats);
     const failover = pick(
       random,
       declaredFailover === undefined ? calibration.failoverTimes : [declaredFailover],
@@ -157,20 +152,17 @@ export function createCaseGenerator(template: Template, chosen: Case): FuzzGener
       },
       faults: drawLateDuplicates(random, swarm, failover, (duration - tail) as Duration),
       duration,
-      ...(variationStream &&
-        hasClients &&
+      ...(hasClients &&
         readsEarly && {
           hasEarlyFinalReads: true,
           settle: Math.min(recovery, shape.settle * failover) as Duration,
         }),
       ...(settle && { settle }),
-      ...(variationStream && {
-        eventBudget: computeEventBudget(
-          calibration,
-          duration + (settle ?? recovery),
-          2 * requests * workloadCount,
-        ),
-      }),
+      eventBudget: computeEventBudget(
+        calibration,
+        duration + (settle ?? recovery),
+        2 * requests * workloadCount,
+      ),
     };
   };
 }
@@ -198,13 +190,7 @@ function getDeclaredFailover({ swarm }: Template, { system }: Case): Duration | 
 /** The request rate of the calibration, which is too low to overload a protocol. */
 const calibrationRate = 10;
 
-/** @param isLight false for the calibration of version 0.3.0, which used the template's own load */
-function calibrateCase(
-  template: Template,
-  chosen: Case,
-  isLight: boolean,
-  changes: object,
-): Calibration {
+function calibrateCase(template: Template, chosen: Case, changes: object): Calibration {
   const { topology, workload, tenants, client } = template;
   const written = scenario({
     name: chosen.system.name,
@@ -216,7 +202,6 @@ function calibrateCase(
     duration: seconds(3),
     cases: [{ ...chosen, faults: [] }],
   });
-  if (!isLight) return calibrate(written, 200_000, changes);
   const arrivals = poisson({ perSecond: calibrationRate });
   const lighten = (each: Workload) => (isRecorded(each) ? each : { ...each, arrivals });
   const cases = written.cases.map((each) => mapWorkloads(each, lighten));
@@ -260,7 +245,7 @@ function drawUnevenClients(zones: readonly Zone[], random: RandomStream): readon
  * Gives a default flush time to every machine that has none. A disk without one writes instantly,
  * which would hide a response that is sent before the flush.
  */
-export const withFlushTime = (system: System): System =>
+const withFlushTime = (system: System): System =>
   mapDeployment(system, (deployment) => ({
     ...deployment,
     machines: deployment.machines.map((machine) => ({ flush: defaultFlushTime, ...machine })),

@@ -38,18 +38,20 @@ export type FuzzGenerator = (
   changes?: Readonly<Record<string, string>>,
 ) => FuzzRun;
 
+/** As `FuzzGenerator`, for a generator that needs every argument. */
+export type RunGenerator = (...args: Required<Parameters<FuzzGenerator>>) => FuzzRun;
+
 /** How many runs a seed may draw to find one that accepts the user's settings. */
 const maxDraws = 50;
 
-export function fuzzScenario(target: string, generator: FuzzGenerator): Scenario {
+export function fuzzScenario(target: string, generator: RunGenerator): Scenario {
   const generate: NonNullable<Scenario["generate"]> = (seed, changes) => {
     const random = createStreams(seed)("fuzz");
     const variationStream = createStreams(seed)("fuzz-variations");
     const transport = seed % 2 === 0 ? "connections" : "datagrams";
     for (let draws = 1; ; draws += 1) {
       const run = generator(random, transport, variationStream, changes);
-      const triggered = pick(random, ["never", "never", "also", "only"] as const);
-      const drawnScenario = createDrawnScenario(target, run, random, triggered);
+      const drawnScenario = createDrawnScenario(target, run, random);
       try {
         return fitToSettings(drawnScenario, seed, changes);
       } catch (error) {
@@ -65,7 +67,7 @@ export function fuzzScenario(target: string, generator: FuzzGenerator): Scenario
  *
  * @throws RangeError if the drawn system rejects one of them
  */
-export function fitToSettings(
+function fitToSettings(
   drawn: Scenario,
   seed: number,
   { bug: _, ...changes }: Readonly<Record<string, string>>,
@@ -81,12 +83,12 @@ export function fitToSettings(
   };
 }
 
-export function createDrawnScenario(
+function createDrawnScenario(
   target: string,
   { system, expect = [], unchecked = [], swarm, randomFaults, ...run }: FuzzRun,
   random: RandomStream,
-  triggered: "never" | "also" | "only",
 ): Scenario {
+  const triggered = pick(random, ["never", "never", "also", "only"] as const);
   validateOptions("fuzz", { randomFaults, swarm }, { randomFaults: true, swarm: "randomFaults" });
   const { recovery } = getSystemTiming(system);
   return {

@@ -27,7 +27,7 @@ interface LastingFault {
 }
 
 /** The loss of a storage node or a zone. */
-export const lastingOutage: LastingFault = {
+const lastingOutage: LastingFault = {
   odds: 6,
   draw(random, { storage, zoneOf, zones }, interval) {
     const machine = pick(random, storage);
@@ -78,9 +78,11 @@ const lastingRouteFault: LastingFault = {
   },
 };
 
+const choices = [lastingOutage, lastingRouteFault];
+
 /** Its draws come last, so a seed keeps its system, its requests and its planned faults. */
 export const withLastingFault =
-  (generator: FuzzGenerator, choices = [lastingOutage, lastingRouteFault]): FuzzGenerator =>
+  (generator: FuzzGenerator): FuzzGenerator =>
   (random, transport, variationStream) => {
     const run = generator(random, transport, variationStream);
     const choice = variationStream && choices.find(({ odds }) => oneIn(variationStream, odds));

@@ -90,8 +90,7 @@ const drawSlidingKeys: RunShape["drawKeys"] = (random, { length, failover }) => 
   return { kind: "sliding", keys, width, period };
 };
 
-/** Version 0.3.0 drew only these runs. */
-export const largeRun: RunShape = {
+const largeRun: RunShape = {
   faultModes: ["never", "also", "only", "only", "only", "only", "only", "only"],
   // Triggered faults come in bursts, and the system needs time to serve requests between them.
   drawLength: (random, mode) =>

@@ -62,13 +62,12 @@ test("an outcome is not stated for other faults or an edited case [slow]", async
     t.is(readSubject(changed), undefined);
 });
 
-test("a path replaces a case's own value in a demonstration, except in a run of 0.5.0", async (t) => {
-  const countFaults = async (keys: string, keepsCaseValues?: boolean) => {
+test("a path replaces a case's own value in a demonstration", async (t) => {
+  const countFaults = async (keys: string) => {
     const source = await parseCases(undefined, keys);
-    const { cases, faults } = await editScenario(source, { faults: "[]" }, keepsCaseValues);
+    const { cases, faults } = await editScenario(source, { faults: "[]" });
     return (cases[1]!.faults ?? faults).length;
   };
   t.is(await countFaults("demonstration: true"), 0);
-  t.is(await countFaults("demonstration: true", true), 1);
   t.is(await countFaults(""), 1);
 });

@@ -5,7 +5,7 @@
 
 import { hasName } from "../../../sim/parts/settings/setting.ts";
 import { listAllSettings } from "../runner/prepare/client-settings.ts";
-import { type Case, mapScenario, type Scenario } from "../scenario.ts";
+import { mapScenario, type Scenario } from "../scenario.ts";
 import { type ControlTarget, expandControls, findChoice, isSameValue } from "./controls.ts";
 import { modifyCase } from "./modified-case.ts";
 import { omitControlRuns } from "./under-random-faults.ts";
@@ -55,38 +55,24 @@ export function applySetupRule(scenario: Scenario, changes: Changes = {}): Scena
   if (!isDemonstration) return scenario;
   const setup = classifySetup(scenario, changes);
   if (setup === "default") return scenario;
-  if (setup === "other" && topic === undefined) {
-    const released = {};
-    return markReplacedValues(scenario, released);
-  }
+  if (setup === "other" && topic === undefined) return markReplacedValues(scenario);
   const hasOtherFaults = listSetupChanges(file, changes).some(([name]) => faultKeys.test(name));
   return mapScenario(scenario, (each) => changeCases(each, hasOtherFaults ? "faults" : "setup"));
 }
 
 const faultKeys = /\b(faults|randomFaults)\b/;
 
-/**
- * Marks the cases of a demonstration's file whose faults or workload were replaced.
- *
- * @param changes given only in a replay, whose release also marked the cases that lost a setting
- */
-export function markReplacedValues(scenario: Scenario, changes: Changes = {}): Scenario {
-  const { file, isDemonstration, cases } = scenario;
-  if (!file || !isDemonstration) return scenario;
+/** Marks the cases of a demonstration's file whose faults or workload were replaced. */
+function markReplacedValues(scenario: Scenario): Scenario {
+  const { file } = scenario;
+  if (!file) return scenario;
   const isEdited = (keys: RegExp) => Object.keys(file.edits).some((it) => keys.test(it));
   const hasOtherLoad =
     file.editsCaseValues || isEdited(/\b(table|workload|tenants|phases|duration)\b/);
   // A user who also edits the expectations has adapted them to the new values.
   if (!isEdited(/\bexpect\b/) && (isEdited(faultKeys) || hasOtherLoad))
     return changeCases(scenario, isEdited(faultKeys) ? "faults" : "setup");
-  const losesSetting = ({ system }: Case): boolean =>
-    Object.entries(changes).some(([name, text]) =>
-      system.settings.some((each) => hasName(each, name) && !each.isDefault && each.value !== text),
-    );
-  return {
-    ...scenario,
-    cases: cases.map((each) => (losesSetting(each) ? modifyCase(each, "setup") : each)),
-  };
+  return scenario;
 }
 
 function changeCases(scenario: Scenario, change: "setup" | "faults"): Scenario {

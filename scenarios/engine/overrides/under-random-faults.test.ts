@@ -45,5 +45,4 @@ duration: 10s`);
   t.is(countEmpty(rare), 19);
   t.is(countEmpty(underRandomFaults(rare, 1)), 0);
   t.is(countEmpty(searchFaults(rare)), 0);
-  t.is(countEmpty(underRandomFaults({ ...rare, modelVersion: "0.8.0" }, 1)), 9);
 });

@@ -12,8 +12,7 @@ import { keepCases } from "./own-expectations.ts";
  */
 export function underRandomFaults(scenario: Scenario, intensity: number): Scenario {
   const { isRate: _, ...options } = scenario.swarm ?? {};
-  const own = options;
-  return { ...withSoundCases(scenario), swarm: { ...own, intensity } };
+  return { ...withSoundCases(scenario), swarm: { ...options, intensity } };
 }
 
 /**

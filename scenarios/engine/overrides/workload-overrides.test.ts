@@ -1,12 +1,11 @@
 import test from "ava";
 import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
 import { readKeys } from "../../inputs/workload/option-values.ts";
-import { getReleaseAdapter } from "../../releases/adapters.ts";
 import { parseScenario } from "../../scenario-file/scenario-file.ts";
 import type { Scenario } from "../scenario.ts";
 import { applyWorkloadOverrides } from "./workload-overrides.ts";
 
-test("--keys keeps the name of a file's hot key, except in a replay of 0.3.0", async (t) => {
+test("--keys keeps the name of a file's hot key", async (t) => {
   const file = await parseScenario(
     "systems: [dynamo]\nworkload: {keys: hot:0.9:30, hotKey: today}",
   );
@@ -19,6 +18,4 @@ test("--keys keeps the name of a file's hot key, except in a replay of 0.3.0", a
   const own = { ...(file.workload as DrawnWorkload), keys: readKeys("hot:0.5:10")! };
   const withOwnKeys = applyWorkloadOverrides({ ...file, workload: own }, { writes: 0.2 });
   t.like(withOwnKeys.workload, { keys: { of: ["hot-key"] } });
-  const released = getReleaseAdapter({ version: "0.3.0" }).adaptScenario(file);
-  t.like(override(released, "hot:0.5:10"), { of: ["hot-key"] });
 });

@@ -153,7 +153,7 @@ export function* startCase(
     world,
     marks: simulation.marks,
   });
-  const watch = new GuaranteeWatch(scenarioCase, assembled, observe, true);
+  const watch = new GuaranteeWatch(scenarioCase, assembled, observe);
   const { stopped, ending, workloadTraffic } = yield* runPhases(
     simulation,
     assembled,

@@ -32,7 +32,6 @@ test("a large run tests only the cause in its headline [slow]", (t) => {
   t.true(all.tested.every(({ length }) => length > 1));
   t.is(shown.headline, all.headline);
   t.regex(shown.headline, /without the pause/);
-  t.deepEqual(run({ ...large, modelVersion: "0.8.0" }).tested[1], all.tested[1]);
 });
 
 test("a scenario's own outcome needs only the cause of what it states [slow]", (t) => {

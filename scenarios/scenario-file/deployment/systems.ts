@@ -102,24 +102,16 @@ export async function loadSystemModules(setup: FileSetup): Promise<SystemModules
   };
 }
 
-/** @param isSinglePartition "dynamodb" means one replication group, as it did up to version 0.2.0 */
 export function readSystems(
   list: Entry,
   setup: FileSetup,
   modules: SystemModules,
-  isSinglePartition = false,
 ): readonly FileSystem[] {
   const systems: FileSystem[] = [];
   const expectation = "a list such as [mongodb, cassandra:QUORUM]";
   const entries = list.oneOrMore(expectation, limits.systems);
   for (const entry of entries) {
-    const system = readSystem(
-      entry,
-      setup,
-      modules,
-      isSinglePartition,
-      labelBySettings(entry, entries),
-    );
+    const system = readSystem(entry, setup, modules, labelBySettings(entry, entries));
     if (systems.some(({ heading }) => heading === system.heading))
       entry.fail(`${system.heading} is listed twice: give each entry its own label`);
     const obstacle = findTopologyObstacle(system.name, setup.layout.topology);
@@ -155,7 +147,6 @@ function readSystem(
   entry: Entry,
   setup: FileSetup,
   { createSystem, dynamodb }: SystemModules,
-  isSinglePartition: boolean,
   defaultLabel: string | undefined,
 ): FileSystem {
   if (isObject(entry.value)) rejectNameAsKey(entry);
@@ -176,11 +167,7 @@ function readSystem(
   const details = [name === listed.name ? levelText : title, label].filter(Boolean);
   const { table, loads } = setup;
   const deployed =
-    name !== "dynamodb"
-      ? undefined
-      : isSinglePartition
-        ? dynamodb!.deploySinglePartition(setup)
-        : dynamodb!.deployFileTable(setup, spec, settings);
+    name === "dynamodb" ? dynamodb!.deployFileTable(setup, spec, settings) : undefined;
   const system =
     deployed?.system ??
     (listed.name === "dynamodb" && hasDrains(setup)

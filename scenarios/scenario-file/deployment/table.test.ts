@@ -39,12 +39,11 @@ test("every key of an inline table reaches the deployment", async (t) => {
 
 for (const start of ["new", "in-service"]) {
   test(`a GSI added to a table that is ${start} has no burst capacity from before it existed [slow]`, async (t) => {
-    const file = await parse(`table: {partitionKey: id, wcu: 20, rcu: 20, start: ${start}}
-workload: {rate: 2/s, keys: 500, itemBytes: 900B}
-faults: [{at: 20s, add-index: {name: by-day, partitionKey: day, wcu: 50}}]
-settings: {unmeteredBackfill: off}
-duration: 40s
-expect: {metrics: {indexBackfillTime: {min: 7s, max: 13s}}}`);
+    const file = await parse(`table: {partitionKey: id, wcu: 40, rcu: 20, start: ${start}}
+workload: {rate: 20/s, requests: put, keys: 500, items: 0, itemBytes: 900B, attributes: {day: 30}}
+faults: [{at: 20s, add-index: {name: by-day, partitionKey: day, wcu: 10}}]
+duration: 30s
+expect: {metrics: {indexLagMax: {min: 5s}}}`);
     const options = { seed: 1, changes: {}, mode: "fast", record: false } as const;
     const { verdict, sentence } = runScenario(file, options).recording.result;
     t.is(verdict, "holds", sentence);

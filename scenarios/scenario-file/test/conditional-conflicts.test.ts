@@ -1,8 +1,6 @@
 import test from "ava";
 import { examineCase } from "../../../properties/outcome/case-outcome.ts";
-import { runScenario } from "../../engine/run.ts";
 import { runFile } from "../run-file.test-helper.ts";
-import { parseScenario } from "../scenario-file.ts";
 
 const survival = "acknowledged-writes-survive";
 const expectation = `expect: { holds: [${survival}] }`;
@@ -75,11 +73,4 @@ test("a strongly consistent global table loses no conditional write", async (t) 
     verdict: "holds",
     metrics: { lost: 0 },
   });
-});
-
-test("the replay of an earlier release does not count a conditional write as lost", async (t) => {
-  const scenario = await parseScenario(writeFile("put-if-absent"));
-  const options = { seed: 1, mode: "fast", record: false } as const;
-  const { recording } = runScenario({ ...scenario, modelVersion: "0.6.0" }, options);
-  t.is(recording.result.verdict, "holds");
 });

@@ -82,8 +82,5 @@ topology: { placement: fixed }
 workload: { keys: 100, rate: 12/s, writes: 70% }
 faults: [ { at: 3s, crash: admission-eu-west-1-b, until: 24s } ]
 duration: 31s`;
-  const isThrottled = async (text: string) =>
-    (await run(text)).facts!.incidents?.some(({ kind }) => kind === "throttling") === true;
-  t.false(await isThrottled(file));
-  t.true(await isThrottled(`${file}\nsettings: { idleRouterFallback: off }`));
+  t.falsy((await run(file)).facts!.incidents?.some(({ kind }) => kind === "throttling"));
 });

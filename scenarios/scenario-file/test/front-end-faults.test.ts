@@ -30,11 +30,6 @@ test("clients leave a load balancer that refuses them or reaches no router [slow
   }
 });
 
-test("without health checks, one failed machine affects clients until its repair", async (t) => {
-  for (const fault of ["crash: balancer-a", "crash: router-a"])
-    t.true((await listFailureTimes(fault, "settings: { healthChecks: off }")).times.at(-1)! > 14);
-});
-
 const layouts = {
   "a site without nodes":
     "topology: { regions: { east: { clients: 0 }, west: { clients: 0 }, app: { nodes: 0 } } }",

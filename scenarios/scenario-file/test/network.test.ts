@@ -3,15 +3,14 @@ import { runEachSystem } from "../run-file.test-helper.ts";
 import { parseScenario } from "../scenario-file.ts";
 
 test("Dynamo's timeouts follow the distance, unless the file sets them", async (t) => {
-  const getPatience = async (lines: string, localTimeouts = false) => {
-    const { cases } = await parseScenario(`systems: [dynamo]\n${lines}`, { localTimeouts });
+  const getPatience = async (lines: string) => {
+    const { cases } = await parseScenario(`systems: [dynamo]\n${lines}`);
     return cases[0]!.system.settings.find(({ name }) => name === "patience")!.value;
   };
   const distant = "topology: { roundTrip: { a/c: 140ms } }";
   t.is(await getPatience(""), "50ms");
   t.is(await getPatience(distant), "308ms");
   t.is(await getPatience(`${distant}\nsettings: { patience: 70ms }`), "70ms");
-  t.is(await getPatience(distant, true), "50ms");
 });
 
 test("Dynamo does not consider a healthy, distant node failed [slow]", async (t) => {

@@ -3,7 +3,6 @@ import { describeCaseOutcome } from "../../../properties/outcome/case-outcome.ts
 import { listFindingRows } from "../../../properties/outcome/finding-rows.ts";
 import { runScenario } from "../../engine/run.ts";
 import { simulate } from "../../engine/testing/simulate.ts";
-import { getReleaseAdapter } from "../../releases/adapters.ts";
 import { runFile } from "../run-file.test-helper.ts";
 import { parseScenario } from "../scenario-file.ts";
 
@@ -87,19 +86,13 @@ test("a GSI's write capacity does not change the time of its backfill [slow]", a
 workload: { rate: 5/s, keys: 20, itemBytes: 1000 }
 duration: 6s`;
   const scenario = await compareCapacities(file, 10_000);
-  const released = getReleaseAdapter({ version: "0.5.0" }).adaptScenario(scenario);
-  for (const [source, minutes, rate] of [
-    [scenario, [89, 89], /at an assumed rate \(backfillRate\)/],
-    [released, [17_896, 18], /at the GSI's initial write capacity/],
-  ] as const) {
-    const { cases } = simulate(source, { seed: 1 });
-    const times = cases.map(({ facts }) => facts!.lags![0]!.backfill!.storedDataTime!);
-    t.deepEqual<unknown, unknown>(
-      times.map((time) => Math.round(time / 60e6)),
-      minutes,
-    );
-    t.regex(listFindingRows(cases[0]!).join(), rate);
-  }
+  const { cases } = simulate(scenario, { seed: 1 });
+  const times = cases.map(({ facts }) => facts!.lags![0]!.backfill!.storedDataTime!);
+  t.deepEqual(
+    times.map((time) => Math.round(time / 60e6)),
+    [89, 89],
+  );
+  t.regex(listFindingRows(cases[0]!).join(), /at an assumed rate \(backfillRate\)/);
 });
 
 test("a backfill alone does not throttle a GSI [slow]", async (t) => {

@@ -22,7 +22,6 @@ for (const [name, table, more, writes] of [
   ["a Region cannot use another's read capacity", "rcu: 60, wcu: 10, allRegions: false"],
   ["each Region throttles reads above its capacity", "rcu: 20, wcu: 10"],
   ["a write consumes capacity in every Region", "rcu: 60, wcu: 120", "", "100%"],
-  ["replays keep one read capacity", "rcu: 60, wcu: 10", "settings: { regionalReadCapacity: off }"],
 ]) {
   test(`${name} [check]`, async (t) => {
     const { verdict, served } = await measureServed(table!, more, writes);

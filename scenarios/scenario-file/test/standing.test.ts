@@ -222,8 +222,6 @@ test("with writeQuorum=1, a run continues when a former leader has the longer lo
   const result = simulate(scenario, { seed: 32 });
   t.is(result.verdict, "holds");
   t.true(listAllowed(result.cases[0]!).includes("logs-agree"));
-  const earlier = simulate(scenario, { seed: 32, settings: { ignoresAcksBeyondLog: "off" } });
-  t.regex(earlier.sentence, /cannot continue, because with writeQuorum=1/);
 });
 
 test("with writeQuorum=1, the writes that a diverged former leader lacks are not lost", async (t) => {

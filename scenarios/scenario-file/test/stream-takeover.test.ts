@@ -1,7 +1,5 @@
 import test from "ava";
-import { runScenario } from "../../engine/run.ts";
 import { runEachSystem } from "../run-file.test-helper.ts";
-import { parseScenario } from "../scenario-file.ts";
 
 /** The table's only shard prefers the server in zone c. */
 const streamFile = (fault: string) => `systems: [dynamodb]
@@ -78,13 +76,4 @@ test("a stream stalls without a majority of its servers, and then catches up", a
   );
   t.true(run!.metric("streamLagMax") > 18_000);
   t.is(run!.failures.length, 1, "only the limit on the lag fails");
-});
-
-test("a replay of 0.6.0 has no takeover, and is exempt from progress", async (t) => {
-  const scenario = await parseScenario(streamFile("zone-outage: c"));
-  const options = { seed: 1, changes: {}, mode: "fast", record: false } as const;
-  const { result } = runScenario({ ...scenario, modelVersion: "0.6.0" }, options).recording;
-  const { measures, properties } = result.cases[0]!;
-  t.true(measures.streamLagMax!.value > 20_000);
-  t.is(properties.find(({ name }) => name === "progress-during-faults")?.verdict, "holds");
 });

@@ -24,8 +24,6 @@ faults:
   - { at: 40s, heal: all }
 duration: 48s`;
   t.deepEqual(await listLimits(file, 195), ["write maximum"]);
-  const withoutShare = `${file}\nsettings: { idleRouterFallback: off }`;
-  t.deepEqual(await listLimits(withoutShare, 195), ["read fallback", "write maximum"]);
 });
 
 test("throttling without admission control is not attributed to ample capacity [slow]", async (t) => {

@@ -1,10 +1,9 @@
 import test from "ava";
 import { runScenario } from "../../engine/run.ts";
-import { getReleaseAdapter } from "../../releases/adapters.ts";
 import { parseScenario } from "../../scenario-file/scenario-file.ts";
 
 /** Returns the share of served reads with and without speculation, while one replica hangs. */
-async function measureServed(level: string, version = "current") {
+async function measureServed(level: string) {
   const scenario = await parseScenario(`systems: [cassandra]
 settings: { strongReadLevel: ${level} }
 topology: { dataCenters: { x: { nodes: 3, clients: 1 }, y: { nodes: 3, clients: 0 } }, roundTrip: 10ms }
@@ -14,8 +13,8 @@ duration: 10s
 cases:
   - name: default
   - { name: no speculation, settings: { speculativeRetry: off } }`);
-  const adapted = getReleaseAdapter({ version }).adaptScenario(scenario);
-  const { cases } = runScenario(adapted, { seed: 1, mode: "fast", record: false }).recording.result;
+  const { cases } = runScenario(scenario, { seed: 1, mode: "fast", record: false }).recording
+    .result;
   return cases.map(({ measures }) => measures.requestsServed!.value);
 }
 
@@ -26,7 +25,7 @@ test("a read at EACH_QUORUM does not speculate", async (t) => {
   t.true(usual! < 0.85, `${usual}`);
 });
 
-test("a read at QUORUM speculates, and so does a replay of 0.6.0 at EACH_QUORUM [slow]", async (t) => {
-  for (const served of [await measureServed("QUORUM"), await measureServed("EACH_QUORUM", "0.6.0")])
-    t.true(served[0] === 1 && served[1]! < 1, String(served));
+test("a read at QUORUM speculates [slow]", async (t) => {
+  const served = await measureServed("QUORUM");
+  t.true(served[0] === 1 && served[1]! < 1, String(served));
 });

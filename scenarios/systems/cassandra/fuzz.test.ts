@@ -1,7 +1,7 @@
 import test from "ava";
 import { findFirstFailure } from "../../engine/fuzz/explicit-run.test-helper.ts";
+import { fuzzScenario } from "../../engine/fuzz/fuzz-scenario.ts";
 import { runScenario } from "../../engine/run.ts";
-import { fuzzer } from "../../releases/fuzzer-0.3.0.ts";
 import { drawCassandraRun } from "./fuzz.ts";
 
 test("generated Cassandra runs pass [slow]", (t) => {
@@ -26,7 +26,7 @@ for (const [seed, situation] of [
   test(`no check fails when ${situation} [check]`, (t) => {
     const options = { seed, changes: {}, mode: "fast", record: false } as const;
     const { result } = runScenario(
-      fuzzer.createScenario("test", drawCassandraRun),
+      fuzzScenario("test", (random, transport) => drawCassandraRun(random, transport)),
       options,
     ).recording;
     t.is(result.verdict, "holds", result.sentence);

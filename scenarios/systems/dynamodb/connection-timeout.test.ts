@@ -1,15 +1,13 @@
 import test from "ava";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { runScenario } from "../../engine/run.ts";
-import { getReleaseAdapter } from "../../releases/adapters.ts";
 import { parseScenario } from "../../scenario-file/scenario-file.ts";
 
-async function run(text: string, version = "current", mode: "fast" | "check" = "fast") {
+async function run(text: string, mode: "fast" | "check" = "fast") {
   const scenario = await parseScenario(`systems: [dynamodb]
 topology: { zones: { a: { clients: 1 }, b: { clients: 0 }, c: { clients: 0 } } }
 ${text}`);
-  const adapted = getReleaseAdapter({ version }).adaptScenario(scenario);
-  const { result, operations } = runScenario(adapted, { seed: 1, mode, record: true }).recording
+  const { result, operations } = runScenario(scenario, { seed: 1, mode, record: true }).recording
     .cases[0]!;
   const abandoned = operations.filter(({ error }) => error === "connection-timeout");
   return { result, operations, abandoned, outage: result.measures.longestOutage!.value / 1_000 };
@@ -29,15 +27,10 @@ test("a JavaScript client frees its pool when Linux abandons the new connections
   const { outage, abandoned } = await run(lostBalancer);
   t.true(outage > 125 && outage < 135, `${outage} s`);
   t.true(abandoned.length >= 45 && abandoned.length < 50, `${abandoned.length} attempts`);
-  t.true((await run(lostBalancer, "0.6.0")).outage > 290);
 });
 
 test("Java abandons a new connection after 2 s, but keeps waiting on an open one [slow]", async (t) => {
-  const { operations, abandoned, result } = await run(
-    withJava("crash: balancer-a"),
-    "current",
-    "check",
-  );
+  const { operations, abandoned, result } = await run(withJava("crash: balancer-a"), "check");
   t.true(abandoned.length > 10);
   t.true(abandoned.every(({ outcome }) => outcome === "fail"));
   t.is(Math.min(...abandoned.map(({ invoked, completed }) => completed! - invoked)), seconds(2));

@@ -4,10 +4,10 @@ import { simulate } from "../../engine/testing/simulate.ts";
 import { buildScenario } from "../../scenario-file/build-scenario.ts";
 import { fuzzGenerators } from "../registry/fuzz-generators.ts";
 
-function run(fault: object, gsiRejectsDelayedWrites: string) {
+function run(fault: object) {
   const scenario = buildScenario({
     systems: "dynamodb",
-    settings: { gsiTombstonePurgeInterval: "1s", gsiRejectsDelayedWrites },
+    settings: { gsiTombstonePurgeInterval: "1s" },
     table: { indexes: [{ partitionKey: "state" }] },
     workload: {
       rate: "10/s",
@@ -23,21 +23,18 @@ function run(fault: object, gsiRejectsDelayedWrites: string) {
 }
 
 test("a write that waited in a paused router does not bring a purged entry back [slow]", (t) => {
-  t.regex(run({ pause: "router-a" }, "off").sentence, /the index has \d+ entries, expected 3/);
-  t.is(run({ pause: "router-a" }, "on").verdict, "holds");
+  t.is(run({ pause: "router-a" }).verdict, "holds");
 });
 
 test("a GSI keeps up with a table leader whose clock is behind [slow]", (t) => {
-  const { verdict, cases } = run({ "clock-offset": "leader", by: "-1min" }, "on");
+  const { verdict, cases } = run({ "clock-offset": "leader", by: "-1min" });
   t.is(verdict, "holds");
   t.true(cases[0]!.metrics.indexLagMax! < 2e6);
 });
 
 test("the retries of a deposed leader do not bring a purged entry back [slow]", (t) => {
   const scenario = fuzzScenario("dynamodb", fuzzGenerators.get("dynamodb")!);
-  const check = (gsiRejectsDelayedWrites: string) =>
-    simulate(scenario, { seed: 9200828, settings: { gsiRejectsDelayedWrites } }).verdict;
-  t.deepEqual([check("on"), check("off")], ["holds", "broken"]);
+  t.is(simulate(scenario, { seed: 9200828 }).verdict, "holds");
 });
 
 test("an idle leader, whose own lease is old, completes a backfill", (t) => {

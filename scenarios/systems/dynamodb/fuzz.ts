@@ -42,9 +42,7 @@ const replaceWithCombinedRun: Variation = (run, random) =>
 
 export const drawDynamodbRun = withVariations(drawBaseRun, [replaceWithCombinedRun, addStepDowns]);
 
-export function combineGenerators(
-  weights: readonly (readonly [FuzzGenerator, number])[],
-): FuzzGenerator {
+function combineGenerators(weights: readonly (readonly [FuzzGenerator, number])[]): FuzzGenerator {
   const generators = weights.flatMap(([each, weight]) => Array<FuzzGenerator>(weight).fill(each));
   return (random, transport = "datagrams") =>
     completeRun(pick(random, generators)(random, transport), transport);

@@ -11,10 +11,11 @@ for (const [subject, seed, check] of [
 ] as const) {
   test(`${subject} does not wait for a replica that has left its group [slow]`, (t) => {
     const scenario = fuzzScenario("dynamodb", fuzzGenerators.get("dynamodb")!);
-    const run = (skipsRemovedReplicas: string) =>
-      simulate(scenario, { seed, settings: { skipsRemovedReplicas } });
-    t.is(run("on").verdict, "holds");
-    const failed = run("off").cases[0]!.properties.filter(({ verdict }) => verdict === "broken");
-    t.true(failed.some(({ name }) => name === toCheckId(check)));
+    const { verdict, cases } = simulate(scenario, { seed });
+    t.is(verdict, "holds");
+    t.like(
+      cases[0]!.properties.find(({ name }) => name === toCheckId(check)),
+      { verdict: "holds" },
+    );
   });
 }

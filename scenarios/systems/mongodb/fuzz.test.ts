@@ -15,9 +15,9 @@ import {
   listFailures,
   runExplicit,
 } from "../../engine/fuzz/explicit-run.test-helper.ts";
+import { fuzzScenario } from "../../engine/fuzz/fuzz-scenario.ts";
 import { runScenario } from "../../engine/run.ts";
 import { simulate } from "../../engine/testing/simulate.ts";
-import { fuzzer } from "../../releases/fuzzer-0.3.0.ts";
 import { mongodb } from "../mongodb.ts";
 import { drawMongodbRun } from "./fuzz.ts";
 
@@ -130,8 +130,12 @@ test("a member resyncs if the others have lost entries before its commit point",
   t.like(findCheck(result, "mongodb-members-converge"), { verdict: "holds" });
 });
 
+const withoutVariations = fuzzScenario("mongodb", (random, transport) =>
+  drawMongodbRun(random, transport),
+);
+
 test("members that are still applying a migration have converged, even if the oplog is short [slow]", (t) => {
-  const { cases } = simulate(fuzzer.createScenario("mongodb", drawMongodbRun), { seed: 2672 });
+  const { cases } = simulate(withoutVariations, { seed: 2672 });
   t.like(
     cases[0]!.properties.find(({ name }) => name === "mongodb-members-converge"),
     { verdict: "holds" },
@@ -140,7 +144,7 @@ test("members that are still applying a migration have converged, even if the op
 
 test("a deposed primary may apply a write that another shard has applied [slow]", (t) => {
   const options = { seed: 9217, changes: {}, mode: "fast", record: false } as const;
-  const { result } = runScenario(fuzzer.createScenario("test", drawMongodbRun), options).recording;
+  const { result } = runScenario(withoutVariations, options).recording;
   t.is(result.verdict, "holds", result.sentence);
 });
 

@@ -10,7 +10,6 @@ import { region } from "../../../sim/parts/replication/region.ts";
 import { holds, type Scenario, scenario } from "../../engine/scenario.ts";
 import { simulate } from "../../engine/testing/simulate.ts";
 import { listColumns } from "../../fault-matrix/columns.ts";
-import { getReleaseAdapter } from "../../releases/adapters.ts";
 import { runEachSystem } from "../../scenario-file/run-file.test-helper.ts";
 import { parseScenario } from "../../scenario-file/scenario-file.ts";
 import { mongodb } from "../mongodb.ts";
@@ -176,11 +175,6 @@ test("a preference replaces only the default level of the library's workloads", 
   t.regex(run({}), usesLocal);
   t.regex(run({ reads: "strong" }), hasNoEffect);
   t.regex(run({}, [holds(linearizable)]), keptFor("linearizable"));
-});
-
-test("a replay of 0.6.0 keeps the default level", async (t) => {
-  const replayed = getReleaseAdapter({ version: "0.6.0" }).adaptScenario(await parse(""));
-  t.is(describeRun(replayed, secondary), "holds, strong: ");
 });
 
 test("the cells of a fault matrix share the read level that the file's expectations need", async (t) => {

@@ -23,7 +23,7 @@ const drawBaseRun: FuzzGenerator = (random, transport = "datagrams") => {
 
 export const drawRelationalRun = withVariations(drawBaseRun, [addClientZone, addStepDowns]);
 
-export function drawFailoverSetup(random: RandomStream) {
+function drawFailoverSetup(random: RandomStream) {
   const zones = ["a", "b", "c", "d", "e"].slice(0, pick(random, [1, 2, 3, 3, 3, 3, 3, 3, 4, 5, 5]));
   const leaderLockMs = pick(random, [150, 200, 300]);
   const lengthMs = pick(random, [1_500, 2_500, 4_000]);

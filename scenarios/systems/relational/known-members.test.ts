@@ -1,6 +1,5 @@
 import test from "ava";
 import { simulate } from "../../engine/testing/simulate.ts";
-import { getReleaseAdapter } from "../../releases/adapters.ts";
 import { parseScenario } from "../../scenario-file/scenario-file.ts";
 
 const progressCheck = "progress-during-faults";
@@ -9,14 +8,7 @@ const patroniTimers = 'synchronous_mode: "off", ttl: 20, loop_wait: 5, retry_tim
 async function run(
   faults: readonly string[],
   duration: string,
-  {
-    settings = patroniTimers,
-    rate = 2,
-    keys = 100_000,
-    seed = 1,
-    version = "current",
-    expected = "",
-  } = {},
+  { settings = patroniTimers, rate = 2, keys = 100_000, seed = 1, expected = "" } = {},
 ) {
   const scenario = await parseScenario(`
     systems: [postgres]
@@ -26,8 +18,7 @@ async function run(
     faults: [${faults.map((fault) => `{ ${fault} }`).join(", ")}]
     ${expected && `expect: { holds: [${expected}] }`}
     duration: ${duration}`);
-  const adapted = getReleaseAdapter({ version }).adaptScenario(scenario);
-  const { verdict, facts, measures, properties } = simulate(adapted, { seed }).cases[0]!;
+  const { verdict, facts, measures, properties } = simulate(scenario, { seed }).cases[0]!;
   const hasLostWrites = facts!.writes.losses.length > 0;
   const progress = properties.find(({ name }) => name === progressCheck);
   return { verdict, hasLostWrites, progress, outage: measures.longestOutage!.value / 1_000 };
@@ -48,7 +39,6 @@ test("a former primary yields to the members that it remembers, although they ha
     // Writes stop when the second primary demotes itself, and resume when etcd is reachable.
     t.true(result.outage > 69 && result.outage < 82, `${result.outage} s`);
   }
-  t.like(await run(faults, "170s", { settings, version: "0.6.0" }), withLoss);
 });
 
 test("a restarted Patroni does not know the members whose keys have expired [slow]", async (t) => {

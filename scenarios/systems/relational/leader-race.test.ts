@@ -1,7 +1,5 @@
-import { readFileSync } from "node:fs";
 import test from "ava";
 import { simulate } from "../../engine/testing/simulate.ts";
-import { getReleaseAdapter } from "../../releases/adapters.ts";
 import { parseScenario } from "../../scenario-file/scenario-file.ts";
 
 async function runSeeds(count: number, text: string, mode = "off") {
@@ -92,14 +90,8 @@ test("a paused primary retakes a free lock without waiting for silent standbys [
       - { at: 2s, crash: [storage-b-1, storage-c-1], for: 48s }
       - { at: 5s, pause: storage-a-1, for: 40s }
     duration: 50s`);
-  const released = getReleaseAdapter({ version: "0.5.0" }).adaptScenario(scenario);
-  const outages = [scenario, released].map(
-    (each) => simulate(each, { seed: 1 }).cases[0]!.measures.longestOutage!.value,
-  );
-  t.deepEqual(
-    outages.map((outage) => Math.round(outage / 1_000)),
-    [40, 42],
-  );
+  const { measures } = simulate(scenario, { seed: 1 }).cases[0]!;
+  t.is(Math.round(measures.longestOutage!.value / 1_000), 40);
 });
 
 test("a paused primary does not retake the lock after a successor has lost it too [slow]", async (t) => {
@@ -122,14 +114,4 @@ test("connection resets do not multiply a candidate's requests for votes [slow]"
     duration: 60s`);
   const options = { seed: 1, maxEvents: 100_000 };
   t.is(simulate(scenario, options).verdict, "holds");
-  const released = getReleaseAdapter({ version: "0.7.0" }).adaptScenario(scenario);
-  t.is(simulate(released, options).events, options.maxEvents + 1);
-});
-
-test("an election with resets has the fingerprint that 0.7.0 stored only in a replay [slow]", async (t) => {
-  const path = "../../../cli/test/released/0.7.0/election-with-resets.json";
-  const stored = JSON.parse(readFileSync(new URL(path, import.meta.url), "utf8"));
-  const scenario = await parseScenario(stored.inputs.text);
-  t.is(simulate(getReleaseAdapter(stored).adaptScenario(scenario)).fingerprint, stored.fingerprint);
-  t.not(simulate(scenario).fingerprint, stored.fingerprint);
 });

@@ -172,9 +172,6 @@ test("a message does not escape a fault for its kind by sharing a packet", (t) =
   }
 });
 
-test("a run of 0.7.0 has no congestion window", (t) => {
-  const getMaxLatency = (network: Partial<NetworkSpec>) =>
-    Math.max(...run(1, [lossUntil(0.2, 30_000)], { rate: 100, network }).latencies);
-  t.true(getMaxLatency({ modelVersion: "0.7.0" }) < seconds(2));
-  t.true(getMaxLatency({}) > seconds(10));
+test("heavy loss shrinks the congestion window until messages queue up", (t) => {
+  t.true(Math.max(...run(1, [lossUntil(0.2, 30_000)], { rate: 100 }).latencies) > seconds(10));
 });

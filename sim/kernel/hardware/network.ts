@@ -80,8 +80,7 @@ export class Network implements Wire {
     this.mayMiss = mayMiss;
     this.delays = new LinkDelays(spec);
     this.bandwidth = spec.bandwidth ?? 0;
-    const Transport = LossyConnections;
-    this.connections = spec.connections && new Transport(run, this, spec.connections);
+    this.connections = spec.connections && new LossyConnections(run, this, spec.connections);
   }
 
   send(from: RoleInstance, to: Address, message: AnyMessage, bytes: number): void {

@@ -70,8 +70,7 @@ export function noteProgress(state: MemberState<Entry>, from: Address, upTo: Lsn
   if (upTo > state.log.last) {
     // A former leader that committed alone can have more records than its successor. It never
     // replaces a committed record, so resending would not help, and the replicas stay diverged.
-    const { writeQuorum } = getSettings(state);
-    if (writeQuorum === 1) return;
+    if (getSettings(state).writeQuorum === 1) return;
     throw new InvariantViolation(
       `${from} acknowledged position ${upTo}, which is beyond the end of the leader's log`,
     );

@@ -54,8 +54,12 @@ export function onRecover<Record extends Entry>(
   effects: GroupEffects<Record>,
   nonce?: number,
 ): void {
-  const answer = { kind: "recover-answer", promised: state.promised, nonce } as const;
-  effects.send(from, { membership: committedMembership(state), ...answer });
+  effects.send(from, {
+    membership: committedMembership(state),
+    kind: "recover-answer",
+    promised: state.promised,
+    nonce,
+  });
 }
 
 export function onRecoverAnswer<Record extends Entry>(

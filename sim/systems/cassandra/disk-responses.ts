@@ -66,7 +66,7 @@ function respond(
   if (record.kind !== "row" || record.tell === undefined) return;
   const { key, row, tell: ackTarget } = record;
   const { to, call, id } = ackTarget;
-  if (call === undefined) return effects.send(to, { kind: "hinted", key, row, ...(id && { id }) });
+  if (call === undefined) return effects.send(to, { kind: "hinted", key, row, id: id! });
   if (to !== state.self) return effects.send(to, { kind: "written", call });
   onWriteAck(state, to, { kind: "written", call }, at, effects);
 }

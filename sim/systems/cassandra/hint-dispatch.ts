@@ -38,7 +38,7 @@ function readPage({ hints, handoff }: NodeState, to: Address, afterId: number): 
   const closedId = handoff.closedIds.get(to) ?? 0;
   const page: number[] = [];
   let bytes = 0;
-  for (const [id, hint] of (hints.get(to) as Map<number, StoredHint> | undefined) ?? []) {
+  for (const [id, hint] of hints.get(to) ?? []) {
     if (id > closedId || bytes >= pageSize) break;
     if (id <= afterId) continue;
     page.push(id);
@@ -76,14 +76,14 @@ function computeThrottleDelay({ ring, setup }: NodeState, hint: StoredHint): num
 function sendHint(
   state: NodeState,
   to: Address,
-  id: number | string,
+  id: number,
   effects: CassandraEffects,
 ): StoredHint | undefined {
   const hints = state.hints.get(to);
   const hint = hints?.get(id);
   if (hints === undefined || hint === undefined) return undefined;
   const { key, row, since } = hint;
-  const fields = { key, row, ...(typeof id === "number" && { id }) };
+  const fields = { key, row, id };
   // After `gc_grace_seconds`, the tombstone of a later delete may have been purged.
   const isExpired = between(since, state.now) > state.setup.config.gcGrace;
   if (isExpired) effects.persist({ kind: "delivered", to, ...fields });
@@ -105,9 +105,9 @@ export function onHinted(
   _at: unknown,
   effects: CassandraEffects,
 ): void {
-  effects.persist({ kind: "delivered", to, key, row, ...(id && { id }) }, key.length);
+  effects.persist({ kind: "delivered", to, key, row, id }, key.length);
   const dispatch = state.handoff.dispatches.get(to);
-  dispatch?.unacknowledged.delete(id!);
+  dispatch?.unacknowledged.delete(id);
   if (!dispatch?.isWaiting || dispatch.unacknowledged.size > 0) return;
   dispatch.isWaiting = false;
   effects.cancelTimer(dispatchTimerPrefix + to);

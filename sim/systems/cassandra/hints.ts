@@ -42,12 +42,11 @@ export function storeHint(
     return false;
   }
   effects.mark("hint-kept");
-  const record = { kind: "kept", to, key, row, at, call } as const;
   const bytes = key.length + computeRowBytes(row);
   const { handoff } = state;
   if (handoff.bufferedBytes + bytes > bufferSize) flushHints(state, effects);
   handoff.bufferedBytes += bytes;
-  effects.persist({ ...record, id: ++handoff.lastId }, bytes);
+  effects.persist({ kind: "kept", to, key, row, at, call, id: ++handoff.lastId }, bytes);
   return true;
 }
 
@@ -62,7 +61,7 @@ export function flushHints({ handoff }: NodeState, effects: CassandraEffects): v
 export function createHandoff(records: readonly CassandraRecord[], started: number): Handoff {
   const closedIds = new Map<Address, number>();
   // A starting node treats all of its hint files as closed.
-  for (const each of records) if (each.kind === "kept" && each.id) closedIds.set(each.to, each.id);
+  for (const each of records) if (each.kind === "kept") closedIds.set(each.to, each.id);
   const lastId = Math.max(started, ...closedIds.values());
   return { lastId, flushedId: lastId, bufferedBytes: 0, closedIds, dispatches: new Map() };
 }
@@ -73,7 +72,7 @@ export function dropUnflushedHints(
   let flushedAfter = Number.POSITIVE_INFINITY;
   const isKept = (record: CassandraRecord): boolean => {
     if (record.kind === "hints-flushed") flushedAfter = record.after;
-    return record.kind !== "kept" || record.id === undefined || record.id > flushedAfter;
+    return record.kind !== "kept" || record.id > flushedAfter;
   };
   return records.toReversed().filter(isKept).reverse();
 }
@@ -100,7 +99,7 @@ export function onHint(
   const isAlreadyStored = storeRow(state, key, hintedRow, effects, {
     to: from,
     call: undefined,
-    ...(id && { id }),
+    id,
   });
-  if (isAlreadyStored) effects.send(from, { kind: "hinted", key, row, ...(id && { id }) });
+  if (isAlreadyStored) effects.send(from, { kind: "hinted", key, row, id });
 }

@@ -124,7 +124,7 @@ export interface IndexMatches {
 /** A write that the receiver missed. */
 export interface Hint extends Expiring {
   readonly kind: "hint";
-  readonly id?: number;
+  readonly id: number;
   readonly key: string;
   readonly row: Row;
 }
@@ -291,7 +291,7 @@ export type CassandraRecord =
   /** A hint: a write stored for a node that missed it. */
   | {
       readonly kind: "kept";
-      readonly id?: number;
+      readonly id: number;
       readonly to: Address;
       readonly key: string;
       readonly row: Row;

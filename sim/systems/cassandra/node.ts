@@ -234,7 +234,6 @@ export const node: Role<NodeState, CassandraMessage, CassandraRecord, NodeSetup>
       paxosAt: Number.POSITIVE_INFINITY,
       isWatchingWrites: false,
       isWatchingReads: false,
-      latencies: [],
       readLatencies: { weights: [], rounds: 0, isEstimated: roundTrips !== undefined },
       timings: createInitialTimings(self, roundTrips),
       scoredAt: at,
@@ -251,10 +250,8 @@ export const node: Role<NodeState, CassandraMessage, CassandraRecord, NodeSetup>
     effects.persist({ kind: "started", at: started });
     effects.setTimer("gossip", 1 as Duration, config.gossipInterval);
     beginStartup(state, restarted, effects);
-
     scheduleTimer("flush-hints", config.hintFlushPeriod, effects);
     scheduleTimer("reset-snitch", snitchResetInterval, effects);
-
     scheduleTimer("hints", config.hintDeliveryInterval, effects);
     scheduleTimer("compact", config.compactionInterval, effects);
     scheduleSync(config, true, effects);

@@ -284,8 +284,8 @@ export interface NodeState {
    * indexed value first changes.
    */
   indexTombstones?: Map<string, Map<string, number>>;
-  /** Hints by target node, then by ID. Up to 0.7.0, the hints of a row were merged under its key. */
-  readonly hints: Map<Address, Map<number | string, StoredHint>>;
+  /** Hints by target node, then by ID. */
+  readonly hints: Map<Address, Map<number, StoredHint>>;
   readonly handoff: Handoff;
   /** In Paxos v2, the requests for each key in order of arrival. The first holds the key's lock. */
   paxosQueues?: Map<string, PaxosCall[]>;
@@ -326,8 +326,6 @@ export interface NodeState {
   readonly repairs: Map<number, Repair>;
   isWatchingWrites: boolean;
   isWatchingReads: boolean;
-  /** Up to 0.7.0, the recent read latencies in µs. */
-  latencies: number[];
   readonly readLatencies: ReadLatencies;
   readonly timings: Map<Address, ReplicaTimings>;
   /** When the dynamic snitch last updated its scores. */

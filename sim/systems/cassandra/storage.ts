@@ -128,27 +128,17 @@ function noteHint(
   { hints }: NodeState,
   { to, key, id, row, at }: Extract<CassandraRecord, { kind: "kept" }>,
 ): void {
-  const targetHints = hints.get(to) ?? new Map<number | string, StoredHint>();
-  const existing = targetHints.get(id ?? key);
-  setEntry(
-    targetHints,
-    id ?? key,
-    existing === undefined
-      ? { key, row, since: at }
-      : { ...existing, row: mergeRows(existing.row, row) },
-  );
+  const targetHints = hints.get(to) ?? new Map<number, StoredHint>();
+  setEntry(targetHints, id, { key, row, since: at });
   hints.set(to, targetHints);
 }
 
-/** Removes a delivered hint, unless newer writes have been merged into it since it was sent. */
 function forgetHint(
   { hints }: NodeState,
-  { to, key, id, row }: Extract<CassandraRecord, { kind: "delivered" }>,
+  { to, id }: Extract<CassandraRecord, { kind: "delivered" }>,
 ): void {
   const targetHints = hints.get(to);
-  const existing = targetHints?.get(id ?? key);
-  if (targetHints === undefined || existing === undefined) return;
-  if (id === undefined && mergeRows(row, existing.row) !== row) return;
-  deleteEntry(targetHints, id ?? key);
+  if (!targetHints?.has(id)) return;
+  deleteEntry(targetHints, id);
   if (targetHints.size === 0) hints.delete(to);
 }

@@ -4,7 +4,7 @@
  * With global tables, every Region has all of these.
  */
 
-import type { Plan, System } from "../../kernel/system.ts";
+import type { System } from "../../kernel/system.ts";
 import type { Duration } from "../../kernel/time.ts";
 import { asSetup } from "../../kernel/topology.ts";
 import { resolveAliases } from "../../parts/settings/resolve-aliases.ts";
@@ -92,10 +92,10 @@ export function fleet(given: FleetOptions): System {
     settings: listDynamoDbSettings(config),
     profiles: { lagProfile: lagProfiles },
     ...(warnings.length > 0 && { warnings }),
-    deploy: ({ zones, stored = [], warmStart = false, filtersIndexes, ...plan }) =>
+    deploy: ({ zones, stored = [], warmStart = false, filtersIndexes, keySalt, ...plan }) =>
       deployRegions(groupZonesByRegion(zones, tables), {
         stored: selectPreloadedItems(stored, tables),
-        config: withPlanValues(config, plan),
+        config: keySalt ? asSetup({ ...config, keySalt }) : config,
         leaderOffset: plan.leaderOffset,
         tables: filtersIndexes ? tables.map(withFilterableIndexes) : tables,
         routersPerZone,
@@ -156,6 +156,3 @@ const withFilterableIndexes = (table: TableSpec): TableSpec => ({
     indexes: table.indexes.map((index) => ({ ...index, isFilterable: true })),
   }),
 });
-
-const withPlanValues = (config: Config, { keySalt }: Pick<Plan, "keySalt">): Config =>
-  keySalt ? asSetup({ ...config, ...(keySalt && { keySalt }) }) : config;

@@ -90,9 +90,8 @@ export interface Tailer {
   next: number;
   /** The commit point that was last sent to the tailer. */
   sentCommitPoint: OpTime;
-  /** When the last batch was sent, and whether that was since the last heartbeat round. */
+  /** When the last batch was sent. */
   sentAt: LocalTime;
-  isFresh: boolean;
 }
 
 /**

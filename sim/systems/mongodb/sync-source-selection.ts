@@ -66,9 +66,8 @@ function staysChained(state: MemberState, candidate: Address): boolean {
  * (oplog_fetcher.cpp). This model accepts a source with an equal oplog, so it must leave the cycle.
  */
 function isInSyncCycle({ source, peers, setup, self }: MemberState): boolean {
-  const maxLength = setup.members.length;
   let member = source;
-  for (let length = 2; length <= maxLength && member !== undefined; length += 1) {
+  for (let length = 2; length <= setup.members.length && member !== undefined; length += 1) {
     member = peers.get(member)?.source;
     if (member === self) return true;
   }

@@ -30,7 +30,6 @@ export function onTail(
     next: getOpTimeLsn(after) + 1,
     sentCommitPoint: state.committed,
     sentAt: state.at,
-    isFresh: true,
   };
   state.tailers.set(from, tailer);
   sendBatch(state, from, tailer, effects, true);
@@ -74,13 +73,8 @@ export function sendBatch(
   const batch = createBatchAfter(state, tailer.next - 1, entries);
   tailer.next += entries.length;
   tailer.sentCommitPoint = state.committed;
-  markSent(state, tailer);
+  tailer.sentAt = state.at;
   effects.send(to, isFirst ? { ...batch, isFirst } : batch, computeEntryBytes(entries));
-}
-
-function markSent({ at }: MemberState, tailer: Tailer): void {
-  tailer.sentAt = at;
-  tailer.isFresh = true;
 }
 
 function createBatchAfter(state: MemberState, lsn: number, entries: readonly Entry[]): Batch {
@@ -109,7 +103,7 @@ export function sendNewEntries(
     batch ??= createBatchAfter(state, firstLsn - 1, entries);
     tailer.next = firstLsn + entries.length;
     tailer.sentCommitPoint = committed;
-    markSent(state, tailer);
+    tailer.sentAt = state.at;
     effects.send(to, batch, computeEntryBytes(entries));
   }
 }
@@ -122,7 +116,7 @@ export function sendCommitPoint(state: MemberState, effects: MongoEffects): void
     if (tailer.sentCommitPoint >= committed) continue;
     batch ??= createBatchAfter(state, getOpTimeLsn(committed), []);
     tailer.sentCommitPoint = committed;
-    markSent(state, tailer);
+    tailer.sentAt = state.at;
     effects.send(to, batch);
   }
 }
@@ -137,7 +131,6 @@ export function keepAlive(state: MemberState, effects: MongoEffects): void {
   for (const [to, tailer] of state.tailers) {
     const isDue = state.at - tailer.sentAt >= electionTimeout / 2;
     if (isDue) sendBatch(state, to, tailer, effects);
-    tailer.isFresh = false;
     wait = Math.min(wait, Math.ceil(tailer.sentAt + electionTimeout / 2 - state.at));
   }
   if (wait < memberHeartbeatInterval)

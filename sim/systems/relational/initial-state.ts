@@ -8,7 +8,7 @@ import { createDatabase } from "./database.ts";
 import type { DiskRecord } from "./messages.ts";
 import { hasSyncKey } from "./patroni/sync-key.ts";
 import { createInitialSyncKey } from "./patroni/synchronous-standbys.ts";
-import { remembersMembers, type ServerSetup, type ServerState } from "./state.ts";
+import { hasDedicatedLock, type ServerSetup, type ServerState } from "./state.ts";
 
 export function createServerState(
   self: Address,
@@ -50,9 +50,9 @@ export function createServerState(
     isWatchingIdle: false,
     isWritingSoon: false,
     ...(syncKey && { syncKey, storedSyncKey: syncKey }),
-    ...((syncKey || remembersMembers(setup)) && {
+    ...((syncKey || hasDedicatedLock(setup)) && {
       memberKeys: new Map(withData.map((address) => [address, memberKey])),
     }),
-    ...(remembersMembers(setup) && { knownMembers: new Set(hasForgottenMembers ? [] : withData) }),
+    ...(hasDedicatedLock(setup) && { knownMembers: new Set(hasForgottenMembers ? [] : withData) }),
   };
 }

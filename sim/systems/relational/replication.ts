@@ -17,7 +17,7 @@ import {
 } from "./log.ts";
 import type { LogMismatch, ServerEffects, StandbyStatus, Stream } from "./messages.ts";
 import { getOldestScanLsn } from "./scans.ts";
-import { listOtherServers, remembersMembers, type ServerState, type Standby } from "./state.ts";
+import { hasDedicatedLock, listOtherServers, type ServerState, type Standby } from "./state.ts";
 
 /** This limit is an assumption. */
 const maxRecordsPerMessage = 500;
@@ -237,7 +237,7 @@ export function closeStream(
 export function closeStreamsWhenFlushed(state: ServerState, effects: ServerEffects): void {
   const { closingStreams, setup, wal, disk } = state;
   if (closingStreams === undefined) return;
-  const sendsRest = remembersMembers(setup);
+  const sendsRest = hasDedicatedLock(setup);
   if (sendsRest && disk.flushed < wal.log.last) return flushWal(state, effects);
   delete state.closingStreams;
   // In a later timeline, the connections may have a new purpose.

@@ -79,7 +79,7 @@ import { beginScan, onScanTimer } from "./scans.ts";
 import { awaitStandbys, onSemiSyncTimer, updateSemiSync } from "./semi-sync.ts";
 import { acknowledgeConfirmedCommits, onIdleTimer, onStatement } from "./sessions.ts";
 import {
-  hasFullLeaderRace,
+  hasDedicatedLock,
   isFenced,
   isServing,
   listLockMembers,
@@ -181,7 +181,7 @@ export const server: Role<ServerState, RelationalMessage, DiskRecord, ServerSetu
   // a rival, so the backoff of a stalled replication stream does not hide that rival.
   poolsConnections: (setup, self, { kind }) =>
     listLockMembers(setup).some(({ address }) => address === self) ||
-    (hasFullLeaderRace(setup) && (kind === "request-vote" || kind === "vote")),
+    (hasDedicatedLock(setup) && (kind === "request-vote" || kind === "vote")),
   acceptsStepDown: () => true,
 
   start(self, setup, survived, at, effects) {
@@ -240,7 +240,7 @@ function demoteIfLockLost(state: ServerState, at: LocalTime, effects: ServerEffe
   if (primaryState === undefined || !isFenced(setup) || at < primaryState.lockedUntil) return;
   // A new primary has one TTL to get its lock confirmed. Its renewals block all other candidates.
   const { leaderLockTtl } = setup.config;
-  if (!primaryState.isOpen && !(at >= primaryState.lockedUntil + leaderLockTtl)) return;
+  if (!primaryState.isOpen && at < primaryState.lockedUntil + leaderLockTtl) return;
   // Patroni restarts the server as a standby, which ends its replication connections.
   state.closingStreams = { timeline: state.timeline, standbys: primaryState.standbys };
   closeStreamsWhenFlushed(state, effects);

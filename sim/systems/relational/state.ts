@@ -245,11 +245,6 @@ export const getOwnSpec = ({ setup, self }: ServerState): ServerSpec =>
 export const hasDedicatedLock = ({ config }: ServerSetup): boolean =>
   config.lockService === "dedicated";
 
-export const hasFullLeaderRace = (setup: ServerSetup): boolean => hasDedicatedLock(setup);
-
-/** True if a candidate consults the members that it has read from the lock service. */
-export const remembersMembers = (setup: ServerSetup): boolean => hasFullLeaderRace(setup);
-
 /** True if this server knows the lock's state only from reads of the lock service. */
 export const readsLock = (state: ServerState): boolean =>
   hasDedicatedLock(state.setup) && !getOwnSpec(state).isLockServer;

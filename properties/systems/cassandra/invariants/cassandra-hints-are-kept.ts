@@ -17,13 +17,12 @@ import { getTracker } from "../tracking/cluster-tracker.ts";
 interface OwedHint {
   readonly to: Address;
   readonly key: string;
-  /** Up to 0.7.0, this was the key, and the hints for one row were merged and expired together. */
-  readonly id: number | string;
+  readonly id: number;
   readonly timestamp: number;
   readonly since: number;
 }
 
-const noHints = new Map<number | string, unknown>();
+const noHints = new Map<number, unknown>();
 
 export const cassandraHintsAreKept = defineInvariant({
   name: "cassandra-hints-are-kept",
@@ -39,7 +38,7 @@ export const cassandraHintsAreKept = defineInvariant({
     const tracker = getTracker(world);
     /** The hints that must still be kept, by holder and then by "<target> <ID>". */
     const owedHints = new Map<Address, Map<string, OwedHint>>();
-    const changesByHolder = new Map<Address, Map<Address, ChangedKeys<number | string>>>();
+    const changesByHolder = new Map<Address, Map<Address, ChangedKeys<number>>>();
 
     function checkHint({ self, hints, setup }: NodeState, hintId: string): string | undefined {
       const hint = owedHints.get(self)!.get(hintId);
@@ -77,25 +76,14 @@ export const cassandraHintsAreKept = defineInvariant({
         const { record } = event;
         // A "kept" record stores a hint, and a "delivered" record deletes it.
         if (record.kind !== "kept" && record.kind !== "delivered") return undefined;
-        const { to, key, id = key, row } = record;
+        const { to, key, id, row } = record;
         const hintId = `${to} ${id}`;
         if (record.kind === "kept") {
-          const byTarget =
-            changesByHolder.get(address) ?? new Map<Address, ChangedKeys<number | string>>();
+          const byTarget = changesByHolder.get(address) ?? new Map<Address, ChangedKeys<number>>();
           changesByHolder.set(address, byTarget.set(to, byTarget.get(to) ?? new ChangedKeys()));
           byTarget.get(to)!.add(id);
-          const hints = owedHints.get(address)!;
-          const timestamp = Math.max(
-            getLatestTimestamp(row),
-            hints.get(hintId)?.timestamp ?? Number.NEGATIVE_INFINITY,
-          );
-          hints.set(hintId, {
-            to,
-            key,
-            id,
-            timestamp,
-            since: state.hints.get(to)?.get(id)?.since ?? record.at,
-          });
+          const timestamp = getLatestTimestamp(row);
+          owedHints.get(address)!.set(hintId, { to, key, id, timestamp, since: record.at });
         }
         return checkHint(state, hintId);
       }
@@ -120,7 +108,7 @@ function findExpiredDelivery({
 }: RoleStep<NodeState, CassandraMessage, CassandraRecord>): string | undefined {
   for (const effect of effects) {
     if (effect.kind !== "send" || effect.message.kind !== "hint") continue;
-    const { key, id = key } = effect.message;
+    const { key, id } = effect.message;
     const since = state.hints.get(effect.to)?.get(id)?.since ?? clock;
     if (clock - since > state.setup.config.gcGrace)
       return `${state.self} sent ${effect.to} an expired hint for ${key}, which could undo a delete`;

@@ -49,10 +49,9 @@ export class DataLosses {
     this.unsynced = this.unflushedHints = none;
     if (event !== undefined) return;
     const { address, disk, state, killedAt } = actor;
-    // Up to 0.7.0, a hint had no ID and was durable at once.
     this.unflushedHints = disk
       .slice(disk.findLastIndex(({ kind }) => kind === "hints-flushed") + 1)
-      .flatMap((record) => (record.kind === "kept" && record.id !== undefined ? record : []));
+      .filter((record) => record.kind === "kept");
     if (state.setup.config.commitlogSync === "periodic") {
       const tail = disk.slice(disk.findLastIndex(({ kind }) => syncKinds.includes(kind)) + 1);
       this.unsynced =

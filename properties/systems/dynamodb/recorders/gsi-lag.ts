@@ -206,7 +206,6 @@ function listFacts(
 
 interface Backfill {
   readonly from: number;
-  readonly hasAssumedRate: boolean;
   storedDataTime?: number | undefined;
   /** The time at which each partition finished its scan, or undefined while it is scanning. */
   readonly partitions: Map<string, number | undefined>;
@@ -224,8 +223,7 @@ class IndexLifecycles {
       const index = indexTable(table.name, name);
       if (consumerPositions.has(`${index} deleted`)) this.deleted.add(index);
       if (from === undefined || !consumerPositions.has(`${index} begun`)) continue;
-      if (!this.backfills.has(index))
-        this.backfills.set(index, { from, hasAssumedRate: true, partitions: new Map() });
+      if (!this.backfills.has(index)) this.backfills.set(index, { from, partitions: new Map() });
       const backfill = this.backfills.get(index)!;
       backfill.storedDataTime ??= propagating?.feeds.find(
         (it) => it.name === index,
@@ -242,12 +240,12 @@ class IndexLifecycles {
 
   listBackfills(): ReadonlyMap<string, NonNullable<LagFacts["backfill"]>> {
     return new Map(
-      [...this.backfills].map(([index, { from, hasAssumedRate, storedDataTime, partitions }]) => {
+      [...this.backfills].map(([index, { from, storedDataTime, partitions }]) => {
         const ends = [...partitions.values()].filter((end) => end !== undefined);
         const until = ends.reduce((max, end) => Math.max(max, end), from);
         const end = ends.length === partitions.size && { until };
-        const rate = hasAssumedRate && { assumedBy: "backfillRate" };
-        return [index, { from, ...end, ...(storedDataTime && { storedDataTime, ...rate }) }];
+        const stored = storedDataTime && { storedDataTime, assumedBy: "backfillRate" };
+        return [index, { from, ...end, ...stored }];
       }),
     );
   }

@@ -47,10 +47,9 @@ export function listUnprocessedRecords(
     .filter((each) => each.table === table)
     .flatMap(({ partition, shards }) =>
       shards.flatMap(({ id, records }) => {
-        const { checkpoint, iterator, buffered, delivery } = readers.get(id) ?? {};
+        const { checkpoint, iterator, delivery } = readers.get(id) ?? {};
         // A consumer that started at the latest record has an iterator but no checkpoint.
-        const start =
-          delivery?.startsAfter ?? (buffered === undefined ? iterator?.after : undefined);
+        const start = delivery?.startsAfter ?? iterator?.after;
         const position = checkpoint ?? start ?? 0;
         const isDone = ({ sequence }: StreamRecord) =>
           sequence <= position ||

@@ -87,7 +87,7 @@ export function buildClientGroups({
             workload,
             settings,
             hasAssumedTimeout: isTimeoutAssumed(retries, sdk),
-            sdkVersions: findSdkVersions(sdk?.isChosen ? settings.sdk : undefined, retries, sdk),
+            sdkVersions: findSdkVersions(sdk?.isChosen ? settings.sdk : undefined, retries),
             clients: own,
           },
         ]),
@@ -100,9 +100,8 @@ export function buildClientGroups({
 const isTimeoutAssumed = (retries?: RetryPolicy, sdk?: SdkOptions): boolean =>
   retries?.sdks !== undefined && sdk?.usesSdkTimeout === true && !sdk.isChosen;
 
-/** The presets of a stored run stood for other versions. */
-const findSdkVersions = (name?: string, retries?: RetryPolicy, sdk?: SdkOptions) =>
-  name === undefined || sdk?.presets ? undefined : retries?.sdks?.versions?.[name];
+const findSdkVersions = (name?: string, retries?: RetryPolicy) =>
+  name === undefined ? undefined : retries?.sdks?.versions?.[name];
 
 function rejectDuplicateTenants(tenants: readonly Tenant[]): void {
   const names = new Set<string>();
@@ -131,11 +130,7 @@ function buildTenantGroup(
     workload: rates === undefined ? workload : withRateSteps(name, workload, rates),
     settings: applyClientChanges(settings, own, retries, sdk),
     hasAssumedTimeout: isTimeoutAssumed(retries, sdk) && (own?.sdk ?? own?.timeout) === undefined,
-    sdkVersions: findSdkVersions(
-      own?.sdk ?? (sdk?.isChosen ? settings.sdk : undefined),
-      retries,
-      sdk,
-    ),
+    sdkVersions: findSdkVersions(own?.sdk ?? (sdk?.isChosen ? settings.sdk : undefined), retries),
     from,
     until: Math.min(until, loadEnds) as Duration,
     clients: locateClients(name, zones, (zone) => tenant.zones[zone.name] ?? 0),

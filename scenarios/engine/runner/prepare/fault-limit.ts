@@ -2,7 +2,7 @@ import { countText } from "../../../../sim/parts/text/number-text.ts";
 
 /**
  * A run's time grows faster than its number of faults, and reaches minutes at this limit. Slightly
- * above it, a run overflows the call stack, as it did in release 0.5.0.
+ * above it, a run overflows the call stack.
  */
 const maxFaults = 125_000;
 

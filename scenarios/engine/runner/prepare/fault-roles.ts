@@ -28,9 +28,8 @@ import { type NamedPlaces, type RoleFinder, startProbe } from "./role-finder.ts"
  *
  * - `in-run` leaves the roles to `startCase`, which must be the first to run the case.
  * - `initial` takes the machines that have the roles at the start. The case must not be run.
- * - `as-released` uses a probe and gives equal faults one trace label, as up to version 0.3.0.
  */
-export type RoleResolution = "in-run" | "initial" | "as-released";
+export type RoleResolution = "in-run" | "initial";
 
 export interface FaultContext extends PlacesInput {
   readonly roles?: RoleResolution | undefined;

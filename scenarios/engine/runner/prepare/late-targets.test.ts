@@ -84,14 +84,11 @@ test("validation takes the machines that have the roles at the start", (t) => {
   t.deepEqual(listTargets(shortCrash, "initial"), [initial, initial]);
 });
 
-test("a run of an earlier release gives equal faults one trace label", (t) => {
+test("equal faults have separate trace labels", (t) => {
   const pause = (at: string) => ({ at, pause: "leader", for: "10ms" });
   const source = onSystem([pause("1s"), pause("1500ms")], dynamodb(), 2);
-  const countLabels = (plansFaultsAsReleased: boolean) =>
-    runScenario(source, { ...options, plansFaultsAsReleased }).traces[0]!.labels.filter((label) =>
-      label.startsWith("pause storage-"),
-    ).length;
-  t.deepEqual([countLabels(true), countLabels(false)], [1, 2]);
+  const { labels } = runScenario(source, options).traces[0]!;
+  t.is(labels.filter((label) => label.startsWith("pause storage-")).length, 2);
 });
 
 test("a role that gives the same machine twice has the fingerprint of that machine's name", (t) => {

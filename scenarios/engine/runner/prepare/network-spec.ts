@@ -25,7 +25,7 @@ export function buildNetworkSpec(
     acrossZones,
     ...(connections !== undefined &&
       transport !== "datagrams" && {
-        connections: { ...connections },
+        connections,
       }),
     ...(pairs === undefined ? {} : { pairs }),
     ...(bandwidth === undefined ? {} : { bandwidth }),

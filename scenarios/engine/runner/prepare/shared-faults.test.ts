@@ -1,7 +1,6 @@
 import test from "ava";
 import type { FaultSpec } from "../../../../sim/faults/schedule.ts";
 import { listFaultTargets } from "../../../../sim/faults/unknown-targets.ts";
-import { getReleaseAdapter } from "../../../releases/adapters.ts";
 import { parseScenario } from "../../../scenario-file/scenario-file.ts";
 import { underRandomFaults } from "../../overrides/under-random-faults.ts";
 import { type Scenario, selectCase } from "../../scenario.ts";
@@ -79,16 +78,6 @@ test("cases get the same faults, which reach every node of a larger one", async 
   for (const [small, large] of faults) t.is(toZones(small), toZones(large));
   const hit = new Set(faults.flatMap(([, large]) => large!.flatMap(listFaultTargets)));
   t.is([...hit].filter((name) => name.startsWith("storage-")).length, 6);
-});
-
-test("in a run of version 0.4.0, each system draws its own faults", async (t) => {
-  const { adaptScenario } = getReleaseAdapter({ version: "0.4.0" });
-  const drawFor = async (systems: string) =>
-    draw(adaptScenario(await parse(`systems: [${systems}]`, crashes)), 1);
-  t.deepEqual(await drawFor("dynamodb, postgres"), [
-    ...(await drawFor("dynamodb")),
-    ...(await drawFor("postgres")),
-  ]);
 });
 
 const withIntensity = (intensity: number, duration = "20s") =>

@@ -64,11 +64,7 @@ export class GuaranteeWatch {
   private progressedAt: number;
   private minBacklog: number | undefined;
 
-  readonly waits: boolean;
-
-  /** @param waits if false, a guarantee that needs more time is abandoned instead of awaited */
-  constructor(scenarioCase: Case, assembled: Assembled, observe: () => Observations, waits = true) {
-    this.waits = waits;
+  constructor(scenarioCase: Case, assembled: Assembled, observe: () => Observations) {
     this.assembled = assembled;
     this.observe = observe;
     this.finalReadsAt = assembled.phases.auditAt;
@@ -108,8 +104,7 @@ export class GuaranteeWatch {
         return this.confirm(guarantee, deadline, run);
       if (finalReadsAt >= deadline || !applies(guarantee, run)) return true;
       // A history check examines the final reads themselves, so they wait for its deadline.
-      if (this.waits && !isDueTooLate(deadline, run))
-        return !isHistoryCheck && this.poll(guarantee, run);
+      if (!isDueTooLate(deadline, run)) return !isHistoryCheck && this.poll(guarantee, run);
       if (isHistoryCheck) this.abandoned.add(guarantee);
       return true;
     });
@@ -136,7 +131,7 @@ export class GuaranteeWatch {
       if (this.needsConfirmation(each, run.world.now >= deadline))
         return this.confirm(each, deadline, run);
       if (run.world.now >= deadline || !applies(each, run) || this.poll(each, run)) return true;
-      if (!this.waits || isDueTooLate(deadline, run)) this.abandoned.add(each);
+      if (isDueTooLate(deadline, run)) this.abandoned.add(each);
       return this.abandoned.has(each);
     });
     return results.every(Boolean);
@@ -201,7 +196,7 @@ export class GuaranteeWatch {
 
   private needsConfirmation(guarantee: Guarantee, isDue: boolean): boolean {
     const { system, phases } = this.assembled;
-    if (!this.waits || phases.hasStrictDeadlines) return false;
+    if (phases.hasStrictDeadlines) return false;
     return (
       (isDue || this.overdue.has(guarantee)) &&
       hasEstimatedDeadline(guarantee, getSystemChecks(system))

@@ -62,8 +62,7 @@ export function* watchProgress(
     const inspections: (CoreProgress | string)[][] = [];
     for (const time of times) {
       yield time as SimTime;
-      const whole = describeRun();
-      const run = dropLaterFaults(whole, time);
+      const run = dropLaterFaults(describeRun(), time);
       inspections.push(cores.map((core) => inspectCore(run, core, links)));
     }
     const run = describeRun();

@@ -43,7 +43,6 @@ export function finishRun(
   const { auditAt, end, drainEnds = 0 } = phases;
   // A trial of the shrinker can stop before the final reads.
   if (end < auditAt) return runUntil(simulation, end);
-  if (!watch.waits) return finishAsPlanned(simulation, phases, watch);
   const isReady = (): boolean => {
     const readsAt = Math.max(auditAt, simulation.now);
     const isDraining = readsAt < drainEnds && listClientStates(simulation).some(isBusy);
@@ -105,21 +104,6 @@ function repeatFailedReads(
 }
 
 const startFinalReads: FinalReadsCommand = { kind: "start-final-reads" };
-
-/** Ends a run as versions before 0.3.0 did, which waited only for the clients' last requests. */
-function finishAsPlanned(simulation: Simulation, phases: Phases, watch: GuaranteeWatch): void {
-  const { auditAt, end, drainEnds = 0 } = phases;
-  const isDraining = (state: Readonly<ClientState>): boolean =>
-    !hasStartedFinalReads(state) && isBusy(state);
-  runUntil(simulation, auditAt);
-  while (simulation.now < drainEnds && listClientStates(simulation).some(isDraining))
-    runUntil(simulation, simulation.now + ms(100));
-  // The watch abandons the guarantees that are not yet due.
-  watch.isReadyForReads(simulation.now);
-  runUntil(simulation, simulation.now + end - auditAt);
-  quiesce(simulation);
-  watch.isQuiet();
-}
 
 /** Repeats what `finishRun` did, up to the time `until`. */
 export function repeatEnding(
@@ -189,5 +173,3 @@ const isWorkloadRequest = ({ phase }: LogicalRequest): boolean => phase === "loa
 
 const hasFinished = (state: Readonly<ClientState>): boolean =>
   !isBusy(state) && getNextFinalReadItem(state) === undefined;
-
-const hasStartedFinalReads = ({ audited }: Readonly<ClientState>): boolean => audited > 0;

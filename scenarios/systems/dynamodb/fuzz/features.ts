@@ -97,7 +97,7 @@ export function drawConsumedStream(random: RandomStream): TableFeature {
     }),
   );
   const { options } = drawStream(random);
-  // A further draw from `random` would change the runs that earlier releases stored.
+  // A further draw from `random` would change the rest of each seed's run, which shrunk files rely on.
   const routes = createStreams(0)(JSON.stringify([view, consumers, options]));
   const routed = consumers.map((each) =>
     oneIn(routes, 3) ? { ...each, via: pick(routes, routeNames) } : each,

@@ -9,7 +9,7 @@ import { nodeName } from "../../../../sim/systems/dynamodb/layout.ts";
 import type { TableSpec } from "../../../../sim/systems/dynamodb/tables.ts";
 import { drawDegradation } from "../../../engine/fuzz/draw-degradation.ts";
 import { drawNetwork } from "../../../engine/fuzz/draw-network.ts";
-import type { FuzzGenerator, FuzzRun } from "../../../engine/fuzz/fuzz-scenario.ts";
+import type { FuzzRun } from "../../../engine/fuzz/fuzz-scenario.ts";
 import { holds } from "../../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../dynamodb.ts";
 import {
@@ -46,9 +46,7 @@ const keySpaces = [
  * Generates a random fuzz scenario for one table on three to five storage nodes, with a random
  * subset of features.
  */
-export const drawTableRun: FuzzGenerator = (random) => drawRunWithFeatures(random, drawFeatures);
-
-export function drawRunWithFeatures(random: RandomStream, draw: typeof drawFeatures): FuzzRun {
+export function drawTableRun(random: RandomStream): FuzzRun {
   const duration = seconds(pick(random, [1.2, 2]));
   const spareNodeCount = pick(random, [0, 0, 1, 2]);
   const zones = ["a", "b", "c"].map((name, index) => ({
@@ -61,7 +59,7 @@ export function drawRunWithFeatures(random: RandomStream, draw: typeof drawFeatu
   );
   const [partitionKeys, sortKeys] = pick(random, keySpaces);
   const partitions = drawInteger(random, 1, 3);
-  const { table, options, splitsDuringAbsence } = draw(random, {
+  const { table, options, splitsDuringAbsence } = drawFeatures(random, {
     table: { name: "orders", capacity: { mode: "on-demand" }, partitions, sorted: sortKeys > 1 },
     duration,
     items: partitionKeys * sortKeys,

@@ -29,7 +29,7 @@ const table: TableSpec = { name: "orders", capacity: { mode: "on-demand" }, part
  * Generates a random fuzz scenario for transactions. A few messages are delayed for so long that a
  * whole transaction fits between two steps of another one.
  */
-export const drawTransactionRun = (random: RandomStream, hasDeletes = true): FuzzRun => ({
+export const drawTransactionRun = (random: RandomStream): FuzzRun => ({
   system: fleet({
     ...drawFleetSettings(random),
     ...drawTransactions(random).options,
@@ -48,7 +48,7 @@ export const drawTransactionRun = (random: RandomStream, hasDeletes = true): Fuz
         sortKeys: 1,
         transactions: true,
       })
-    : drawRaces(random, hasDeletes),
+    : drawRaces(random),
   client: drawClientSettings(random),
   faults: [reordering({ share: 0.05, delay: ms(100), from: ms(1), until: duration })],
   swarm: { intensity: 0.3 },
@@ -108,7 +108,7 @@ const drawSplittingRun: FuzzGenerator = (random) => {
   return {
     ...run,
     system: fleet({ ...drawFleetSettings(random), ...features.options, tables: [features.table] }),
-    workload: drawRaces(random, true),
+    workload: drawRaces(random),
     faults: [slowCoordinators, ...drawCoordinatorSkew(random, coordinators, duration)],
     swarm: mildFaults,
   };
@@ -139,7 +139,7 @@ const drawCollectionWrites = (random: RandomStream): Workload =>
  * Builds a workload in which each write transaction races one other transaction. Under more
  * contention most transactions are canceled, which hides anomalies.
  */
-function drawRaces(random: RandomStream, hasDeletes: boolean): Workload {
+function drawRaces(random: RandomStream): Workload {
   const requests: ScriptedRequest[] = [];
   for (let race = 0; race < 20; race += 1) {
     const items = Array.from({ length: drawInteger(random, 2, 3) }, (_, index) => ({
@@ -159,7 +159,7 @@ function drawRaces(random: RandomStream, hasDeletes: boolean): Workload {
       actions: items.map((item) => ({ kind: "delete", ...item, condition: undefined, bytes: 10 })),
     };
     const at = ms(100 + 50 * race);
-    const isDelete = hasDeletes && oneIn(random, 3);
+    const isDelete = oneIn(random, 3);
     const first = {
       at,
       client: random.below(3),

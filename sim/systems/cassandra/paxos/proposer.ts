@@ -34,7 +34,6 @@ import {
   countRequiredVotes,
   findLatestProposal,
   hasMultiplePendingReplicas,
-  hasV2ContentionRules,
   hasWriteInProgress,
   isConditionMet,
   isPaxosV2,
@@ -51,7 +50,7 @@ export function coordinatePaxos(
   effects: CassandraEffects,
 ): boolean {
   const paxos = createPaxosCall(parameters, at);
-  if (!hasV2ContentionRules(state) || acquireKeyLock(state, paxos))
+  if (!isPaxosV2(state) || acquireKeyLock(state, paxos))
     return beginRound(state, paxos, at, effects);
   watchPaxos(state, at, effects);
   return true;
@@ -311,7 +310,7 @@ function onAgreed(
   effects.mark("paxos-agreed");
   const write = { client, request: request.request, key, level, row, ballot };
   if (!replicateWrite(state, write, at, effects)) reportPaxosTimeout(paxos, effects);
-  else if (hasV2ContentionRules(state)) paxos.commitCall = state.calls;
+  else if (isPaxosV2(state)) paxos.commitCall = state.calls;
 }
 
 export function onPaxosTimer(state: NodeState, at: LocalTime, effects: CassandraEffects): void {

@@ -71,9 +71,6 @@ export function recordPaxosResponse(
 
 export const isPaxosV2 = ({ setup }: NodeState): boolean => setup.config.paxosVariant === "v2";
 
-/** Earlier releases gave v2 the contention rules of v1. */
-export const hasV2ContentionRules = (state: NodeState): boolean => isPaxosV2(state);
-
 /**
  * Decides what follows a response to a proposal that has no majority yet. Once a replica may have
  * accepted the proposal, a later coordinator can complete it, so a retry is unsafe. Cassandra applies
@@ -83,7 +80,7 @@ export function classifyProposal(state: NodeState, paxos: PaxosCall): "wait" | "
   const { accepts, needed, contacted, responders, proposal, isForeignProposal } = paxos;
   const outstanding = contacted.length - responders.length;
   // Paxos v2 gives up at the first rejection (`PaxosPropose.canSucceed`).
-  const isPreempted = hasV2ContentionRules(state) && responders.length > accepts;
+  const isPreempted = isPaxosV2(state) && responders.length > accepts;
   if (!isPreempted && accepts + outstanding >= needed) return "wait";
   const isEmpty = proposal === undefined;
   if (isForeignProposal) return "retry";

@@ -60,13 +60,7 @@ export function replicatorPlacements(
   return listRegionLinks(zones, options).flatMap(({ name, zone, table, from, to, target }) => {
     const targetZones = regions.find((region) => region.name === to)?.zones ?? [];
     const { near, far } = listRoutersByProximity(targetZones[0]?.name ?? "", targetZones, options);
-    const spec = {
-      name,
-      table,
-      zone,
-      kind: "broadcast",
-      batch: config.replicationBatchSize,
-    } as const;
+    const spec = { name, table, zone, kind: "broadcast" } as const;
     const replication = { from, to, table: target, routers: [...near, ...far] };
     const placeReplicator = (address: Address, machine: string, route: ReplicationRoute) =>
       place({

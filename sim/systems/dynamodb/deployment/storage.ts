@@ -66,7 +66,7 @@ export function storagePlacements(
     };
     nodeSetups.set(node, {
       ...baseSetup,
-      ...{ sharedGroups: selectCounts(peers, sharedGroups.get(node)) },
+      sharedGroups: selectCounts(peers, sharedGroups.get(node)),
       ...(canCapacityChange(options) && { canCapacityChange: true as const }),
       ...(derived?.size ? { derived } : {}),
       ...omitUndefined({ transactions: listRecoveryManagers(zone, zones, options) }),
@@ -80,8 +80,7 @@ export function storagePlacements(
     options.config.keySalt,
   );
   // Only a node that hosts new tables needs to distinguish a restart from a wipe.
-  const isFormatted = options.changingTables;
-  const initialDisk = isFormatted && { disk: [{ kind: "formatted" as const }] };
+  const initialDisk = options.changingTables && { disk: [{ kind: "formatted" as const }] };
   return [
     ...[...nodeSetups].map(([node, setup]) =>
       place({ address: node, machine: node, role: storageNode, setup, ...initialDisk }),

@@ -40,8 +40,7 @@ export function replicate(
   records: readonly StreamRecord[],
   effects: ConsumerEffects,
 ): boolean {
-  const { replication } = state.setup;
-  if (replication === undefined) return false;
+  const replication = state.setup.replication!;
   const lastChanges = keepLastPerItem(records);
   const localChanges = lastChanges.filter(({ version }) => version?.region === replication.from);
   const mergedCount = records.length - lastChanges.length;

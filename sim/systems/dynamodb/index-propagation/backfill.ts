@@ -63,8 +63,9 @@ function setCreationTimer(
   effects: ReplicaEffects,
   due = Infinity,
 ): void {
-  const queues = state.propagating!.feeds;
-  const times = queues.map(({ index, scan }) => scan?.waitsUntil ?? index.from ?? at);
+  const times = state.propagating!.feeds.map(
+    ({ index, scan }) => scan?.waitsUntil ?? index.from ?? at,
+  );
   const wait = (Math.min(due, ...times.filter((time) => time > at)) - at) as Duration;
   effects.setTimer("index-creation", wait, wait);
 }

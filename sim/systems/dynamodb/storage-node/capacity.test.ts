@@ -30,6 +30,7 @@ function node(changes: Partial<Config> = {}) {
   const setup: NodeSetup = {
     config: configure({ admission: "adaptive", partitionWriteLimit: 120, ...changes }),
     peers: [b!, c!],
+    sharedGroups: new Map([b!, c!].map((peer) => [peer, 1])),
     metadata: [],
     control: "control-plane" as Address,
     routes: new Map([first, second].map((route) => [route.id, route])),

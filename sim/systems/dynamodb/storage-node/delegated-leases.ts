@@ -170,7 +170,7 @@ export function onFollow(state: NodeState, { partition, leader }: Follow, at: Lo
   peer.revocations.delete(partition);
   // The leader's node may be silent because it has only now learned that it shares a group with
   // this one. Its timeout starts over, or a crash before its first heartbeat would go unreported.
-  if (peer.haveHeartbeatsStopped && state.sharedGroups !== undefined) {
+  if (peer.haveHeartbeatsStopped) {
     peer.haveHeartbeatsStopped = false;
     peer.lastHeartbeatAt = at;
   }

@@ -26,6 +26,7 @@ function createSetup(): NodeSetup {
   return {
     config: configure(),
     peers: [b!, c!],
+    sharedGroups: new Map([b!, c!].map((peer) => [peer, routes.length])),
     metadata: [],
     control: undefined,
     routes: new Map(routes.map((route) => [route.id, route])),

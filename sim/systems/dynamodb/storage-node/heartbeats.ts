@@ -25,8 +25,7 @@ import { getOrCreatePeer, type NodeEffects, type NodeState, type Peer } from "./
  */
 export function onHeartbeatTimer(state: NodeState, at: LocalTime, effects: NodeEffects): void {
   const { leaderHeartbeatInterval } = state.setup.config;
-  const recipients = state.sharedGroups ?? state.peers;
-  for (const node of recipients.keys()) {
+  for (const node of state.sharedGroups.keys()) {
     const peer = getOrCreatePeer(state, node, at);
     effects.send(node, {
       kind: "beat",
@@ -37,7 +36,7 @@ export function onHeartbeatTimer(state: NodeState, at: LocalTime, effects: NodeE
     });
     detectSilence(state, node, peer, at, effects);
   }
-  if (recipients.size > 0)
+  if (state.sharedGroups.size > 0)
     effects.setTimer("beat", leaderHeartbeatInterval, leaderHeartbeatInterval);
 }
 

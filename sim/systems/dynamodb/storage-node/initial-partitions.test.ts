@@ -15,7 +15,14 @@ function createNode() {
   const capacity = { mode: "provisioned", read: 1, write: 1 } as const;
   const layout = layOut(zones, [{ name: "t", capacity, partitions: 18 }]);
   const routes = new Map(layout.routes.map((route) => [route.id, route]));
-  const setup = { config: configure(), peers: [], metadata: [], control: undefined, routes };
+  const setup = {
+    config: configure(),
+    peers: [],
+    sharedGroups: new Map(),
+    metadata: [],
+    control: undefined,
+    routes,
+  };
   return createNodeState("storage-a-1" as Address, { ...setup, tables: new Map() }, false, now);
 }
 

@@ -8,11 +8,8 @@ export interface NodeSetup {
   readonly config: Config;
   /** Storage nodes in the other zones, which host the followers of groups led from this node. */
   readonly peers: readonly Address[];
-  /**
-   * The number of groups that this node initially shares with each peer, if not 0. If absent, the
-   * node exchanges heartbeats with every peer.
-   */
-  readonly sharedGroups?: ReadonlyMap<Address, number>;
+  /** The number of groups that this node initially shares with each peer, if not 0. */
+  readonly sharedGroups: ReadonlyMap<Address, number>;
   /** Metadata servers to notify of route changes. */
   readonly metadata: readonly Address[];
   /** The control plane, if there is one. */

@@ -97,7 +97,7 @@ export interface NodeState {
   pendingRemovals: Set<string>;
   peers: Map<Address, Peer>;
   /** The current value of `NodeSetup.sharedGroups`. */
-  readonly sharedGroups: Map<Address, number> | undefined;
+  readonly sharedGroups: Map<Address, number>;
   /** The peers that a partition counts for in `sharedGroups`. Absent means its initial members. */
   readonly groupPeers: Map<string, readonly Address[]>;
   /**
@@ -148,7 +148,7 @@ export const createNodeState = (
   hostingChanges: new Map(),
   pendingRemovals: new Set(),
   peers: new Map(setup.peers.map((peer) => [peer, createPeer(at)])),
-  sharedGroups: setup.sharedGroups && new Map(setup.sharedGroups),
+  sharedGroups: new Map(setup.sharedGroups),
   groupPeers: new Map(),
   delegatedLeases: new Map(),
   leaderNodes: new Map(),

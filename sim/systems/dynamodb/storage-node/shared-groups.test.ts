@@ -55,18 +55,16 @@ const changeMembers = (node: Node, partition: string, on: Address[], at = 0) =>
     at,
   );
 
-test("only the three nodes of a partition exchange heartbeats, unless the plan is a full mesh", (t) => {
+test("only the three nodes of a partition exchange heartbeats", (t) => {
   const zones = ["a", "b", "c"].map((name) => ({ name, machines: 4 }));
   const tables = [{ name: "orders", capacity: { mode: "on-demand" }, partitions: 1 }] as const;
-  const countHeartbeats = (fullMesh: boolean) =>
-    fleet({ tables })
-      .deploy({ zones, clients: 1, fullMesh })
-      .placements.filter(({ role }) => role === storageNode)
-      .flatMap(({ setup }) =>
-        listRecipients(createRoleHarness(storageNode as never, setup as NodeSetup)),
-      ).length;
-  t.is(countHeartbeats(false), 3 * 2);
-  t.is(countHeartbeats(true), 12 * 8);
+  const heartbeats = fleet({ tables })
+    .deploy({ zones, clients: 1 })
+    .placements.filter(({ role }) => role === storageNode)
+    .flatMap(({ setup }) =>
+      listRecipients(createRoleHarness(storageNode as never, setup as NodeSetup)),
+    );
+  t.is(heartbeats.length, 3 * 2);
 });
 
 test("heartbeats follow a moved replica, and stop when the last shared group has moved", (t) => {

@@ -39,7 +39,6 @@ export function updateSharedGroups(
   effects: NodeEffects,
 ): void {
   const { sharedGroups: counts, groupPeers, setup } = state;
-  if (counts === undefined) return;
   const previous = groupPeers.get(partition) ?? listPeers(state, setup.routes.get(partition));
   const current = listCurrentPeers(state, partition);
   groupPeers.set(partition, current);
@@ -88,6 +87,6 @@ function startHeartbeats(
   peer.haveHeartbeatsStopped = false;
   peer.haveRepliesStopped = false;
   const { leaderHeartbeatInterval } = state.setup.config;
-  if (state.sharedGroups?.size === 0)
+  if (state.sharedGroups.size === 0)
     effects.setTimer("beat", leaderHeartbeatInterval, leaderHeartbeatInterval);
 }

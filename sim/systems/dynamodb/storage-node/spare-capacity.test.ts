@@ -23,6 +23,7 @@ function setupOf(changes: Partial<Config>): NodeSetup {
   return {
     config: configure({ admission: "static", nodeWriteCapacity: 100, ...changes }),
     peers: [b!, c!],
+    sharedGroups: new Map([b!, c!].map((peer) => [peer, 1])),
     metadata: [],
     control: undefined,
     routes: new Map([[route.id, route]]),

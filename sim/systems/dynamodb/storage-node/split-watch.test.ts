@@ -30,7 +30,15 @@ const route: Route = {
 function node(changes: Partial<Config> = {}, range: KeyRange = wholeRange): NodeState {
   const config = configure(changes);
   const routes = new Map([["p1", { ...route, range }]]);
-  const setup = { config, peers: [], metadata: [], control, routes, tables: new Map() };
+  const setup = {
+    config,
+    peers: [],
+    sharedGroups: new Map(),
+    metadata: [],
+    control,
+    routes,
+    tables: new Map(),
+  };
   return createNodeState(self, setup, false, 0 as LocalTime);
 }
 

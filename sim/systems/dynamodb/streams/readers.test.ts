@@ -1,12 +1,12 @@
 import test from "ava";
 import type { Address } from "../../../kernel/role.ts";
-import { type LocalTime, ms, seconds } from "../../../kernel/time.ts";
+import { type LocalTime, ms } from "../../../kernel/time.ts";
 import { configure } from "../config.ts";
 import { admitReader, type Readers, takeTurn } from "./readers.ts";
 
 const config = configure();
 const at = (time: number): LocalTime => time as LocalTime;
-const [one, two, three] = ["one", "two", "three"] as Address[];
+const one = "one" as Address;
 
 test("three readers take turns, and two are never throttled", (t) => {
   const countServed = (names: readonly string[]) => {
@@ -21,21 +21,11 @@ test("three readers take turns, and two are never throttled", (t) => {
   for (const count of countServed(["a", "b", "c"])) t.true(count > 60 && count < 200, `${count}`);
 });
 
-test("in a replay of 0.8.0, a third reader is served only after another has left", (t) => {
-  const config = { ...configure(), modelVersion: "0.8.0" } as const;
-  const readers: Readers = new Map();
-  t.true(admitReader(readers, one!, at(0), config));
-  t.true(admitReader(readers, two!, at(0), config));
-  t.false(admitReader(readers, three!, at(ms(250)), config));
-  t.true(admitReader(readers, two!, at(seconds(1.5)), config));
-  t.true(admitReader(readers, three!, at(seconds(2.1)), config), "the first one has gone");
-});
-
 test("a reader can make five calls per second", (t) => {
   const readers: Readers = new Map();
   const calls = [0, 100, 200, 300, 400, 500].map((time) =>
-    admitReader(readers, one!, at(ms(time)), config),
+    admitReader(readers, one, at(ms(time)), config),
   );
   t.deepEqual(calls, [true, true, true, true, true, false]);
-  t.true(admitReader(readers, one!, at(ms(1_001)), config));
+  t.true(admitReader(readers, one, at(ms(1_001)), config));
 });

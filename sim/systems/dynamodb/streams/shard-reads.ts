@@ -20,7 +20,7 @@ import type { StreamServerEffects, StreamServerState } from "./server-state.ts";
 import { parseShardPartition } from "./shard-placement.ts";
 import type { PartitionShards, Shard } from "./shards.ts";
 
-export const maxResponseBytes = 1_048_576;
+const maxResponseBytes = 1_048_576;
 
 /** Returns the call number, if any, for the response to echo. */
 export const echoCallNumber = ({ call }: { readonly call?: number }): { readonly call?: number } =>

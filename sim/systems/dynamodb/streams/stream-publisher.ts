@@ -36,9 +36,7 @@ export function publishToStream(state: ReplicaState, at: LocalTime, effects: Rep
   const isHeld =
     buggy(state, "stream-waits-for-all-replicas") &&
     [...state.progress.values()].some(({ persisted }) => persisted <= append.after);
-  const { streams } = derivedData;
-  const servers = streams;
-  if (!isHeld) for (const server of servers) effects.send(server, append, bytes);
+  if (!isHeld) for (const server of derivedData.streams) effects.send(server, append, bytes);
   const { streamRetryInterval } = state.setup.config;
   effects.setTimer("stream", streamRetryInterval, streamRetryInterval);
 }
@@ -90,12 +88,11 @@ export function onStreamAcknowledged(
   ack: StreamAck,
   at: LocalTime,
   effects: ReplicaEffects,
-  from?: Address,
+  from: Address,
 ): void {
   const { publishing } = state;
   if (publishing === undefined || state.role !== "leader") return;
-  const isReplicated = from !== undefined;
-  const upTo = isReplicated ? countAcknowledgment(state, publishing, from, ack.upTo) : ack.upTo;
+  const upTo = countAcknowledgment(state, publishing, from, ack.upTo);
   if (upTo === undefined || upTo < publishing.durableUpTo) return;
   publishing.durableUpTo = upTo;
   publishing.waiting = false;

@@ -136,7 +136,6 @@ test("reads go to the less busy member within localThreshold of the nearest suit
   t.is(select(nearest, { a: 80, b: 1, c: 16.1 }), "bbb");
   t.is(select({ ...nearest, localThreshold: ms(79) }, { a: 80, b: 1, c: 81 }), "aba");
   t.is(select({ readPreference: "secondary" }, { a: 1, b: 120, c: 80 }), "ccc");
-  t.is(select({ ...nearest, modelVersion: "0.6.0" }, { a: 80, b: 1, c: 1 }), "aaa");
 });
 
 test("a new round-trip time has a weight of 20% in the average", (t) => {

@@ -18,14 +18,13 @@ import {
   type Candidacy,
   getOwnSpec,
   hasDedicatedLock,
-  hasFullLeaderRace,
   learnSyncKey,
   listLockMembers,
   listOtherServers,
   type ServerState,
 } from "../state.ts";
 import { adoptTimeline, demote, promote } from "./failover.ts";
-import { hasLeftRace, runsAsPrimary } from "./lock-reads.ts";
+import { runsAsPrimary } from "./lock-reads.ts";
 import { knowsMember } from "./member-keys.ts";
 import { allowsPromotion, hasSyncKey } from "./sync-key.ts";
 
@@ -47,7 +46,7 @@ export function startTrialIfLockFree(
   // Patroni keeps the lock while a primary recovers, and need not wait for it to expire.
   // Once the lock has expired, its last holder is a candidate like any other, unless it still runs
   // as a primary (`is_healthiest_node` in `ha.py`).
-  const skipsRace = at < lock.until || runsAsPrimary(state, at) || !hasFullLeaderRace(setup);
+  const skipsRace = at < lock.until || runsAsPrimary(state, at) || !hasDedicatedLock(setup);
   const isHolder = isLastHolder(state) && skipsRace;
   if (!isHolder && (at < lock.until || state.isRecovering)) return;
   if (exceedsMaxLag(state, wal.bytes)) return effects.mark("lags-too-far-behind");
@@ -117,7 +116,7 @@ export function onRivalDisconnect(
 ): void {
   const { preVoteRound, setup } = state;
   if (!preVoteRound?.awaited.has(peer)) return;
-  if (reason !== "refused" && hasFullLeaderRace(setup)) {
+  if (reason !== "refused" && hasDedicatedLock(setup)) {
     // Each request can cause another reset, so a request to every server would multiply them.
     const voters = listOtherServers(state).filter(({ address }) => address === peer);
     return requestVotes(state, preVoteRound.timeline, true, effects, voters);
@@ -176,10 +175,7 @@ export function onRequestVote(
   const isLockFree = at >= lock.until || lock.holder === from;
   const lagsTooFar = exceedsMaxLag(state, bytes);
   if (lagsTooFar) effects.mark("lags-too-far-behind");
-  const isAhead = isBetterCandidate(state, end);
-  const isVoterBetter = isAhead && !hasLeftRace(state, at);
-  // The candidate waits for a silent server, which gives this one time to reach the lock service.
-  if (isTrial && isAhead && !isVoterBetter && hasFullLeaderRace(setup)) return;
+  const isVoterBetter = isBetterCandidate(state, end);
   const hasLongerLog =
     !isWitness && !buggy(state, "votes-for-less-of-the-log") && isBehind(end, getWalEnd(wal));
   // With a /sync key, a voter with a longer log objects only if it can be promoted itself.
@@ -202,7 +198,7 @@ function isBetterCandidate(state: ServerState, candidateEnd: WalPosition): boole
   // If the database servers form the lock service, their votes already compare the logs.
   if (!hasDedicatedLock(setup) && !hasSyncKey(setup.config)) return false;
   // A server reports no log position until its crash recovery has ended.
-  if (state.isRecovering && hasFullLeaderRace(setup)) return false;
+  if (state.isRecovering && hasDedicatedLock(setup)) return false;
   // Patroni ignores a former primary that is ahead of a synchronous standby.
   if (!hasAllData || isStopping || syncKey?.leader === self) return false;
   return mayBePromoted(state, self) && isBehind(candidateEnd, getWalEnd(wal));

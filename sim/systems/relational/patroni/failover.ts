@@ -18,9 +18,8 @@ import { createStandbyStates, requestLog } from "../replication.ts";
 import { cancelScans } from "../scans.ts";
 import {
   getOwnSpec,
-  hasFullLeaderRace,
+  hasDedicatedLock,
   readsLock,
-  remembersMembers,
   type ServerState,
   storeSyncKey,
 } from "../state.ts";
@@ -63,7 +62,7 @@ export function onRenew(
   // The lock service may not have received this renewal, so only its members extend the lock.
   if (isMember) holdLockFor(state, from, bytes, (at - age) as LocalTime);
   else state.lock = { holder: from, until, bytes };
-  if (isMember && remembersMembers(state.setup))
+  if (isMember && hasDedicatedLock(state.setup))
     onMemberUpdate(state, from, { isAvailable: true, age }, at);
   if (!state.isWitness) runStandbyLoop(state, age, at, effects);
   // Late votes must not promote a server that has since extended another server's lock.
@@ -113,7 +112,7 @@ function runStandbyLoop(
   effects: ServerEffects,
 ): void {
   touchMember(state, at, effects, age);
-  if (remembersMembers(state.setup)) readLock(state, at, effects);
+  if (hasDedicatedLock(state.setup)) readLock(state, at, effects);
   watchLock(state, at, effects);
   scheduleLoop(
     state,
@@ -144,7 +143,7 @@ export function adoptTimeline(state: ServerState, timeline: number, effects: Ser
   if (timeline <= state.timeline) return;
   if (state.primaryState !== undefined) {
     demote(state, effects);
-    if (hasFullLeaderRace(state.setup)) state.deposedBy = timeline;
+    if (hasDedicatedLock(state.setup)) state.deposedBy = timeline;
   }
   state.timeline = timeline;
   state.candidacy = undefined;

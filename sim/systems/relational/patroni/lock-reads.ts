@@ -8,13 +8,7 @@ import type { Address } from "../../../kernel/role.ts";
 import { after, type Duration, type LocalTime, seconds } from "../../../kernel/time.ts";
 import { majority } from "../../../parts/replication/quorum.ts";
 import type { LockState, ReadLock, ServerEffects } from "../messages.ts";
-import {
-  listLockMembers,
-  readsLock,
-  remembersMembers,
-  type ServerSetup,
-  type ServerState,
-} from "../state.ts";
+import { listLockMembers, readsLock, type ServerSetup, type ServerState } from "../state.ts";
 import { clockMargin } from "./leader-lock.ts";
 import { rememberMembers, reportMembers } from "./member-keys.ts";
 
@@ -104,9 +98,3 @@ export function recordLockState(
   // A trial election that starts too early is harmless, because the members' votes decide.
   return after(at, Math.min(...responses.map(({ remaining }) => remaining)) as Duration);
 }
-
-/** Without member keys, a server that has lost the lock service withdraws from the race itself. */
-export const hasLeftRace = ({ lockRead, setup }: ServerState, at: LocalTime): boolean =>
-  !remembersMembers(setup) &&
-  lockRead !== undefined &&
-  at - lockRead.since > getAttemptTimeout(setup);

@@ -7,7 +7,7 @@
 import type { Address } from "../../../kernel/role.ts";
 import { after, type LocalTime } from "../../../kernel/time.ts";
 import type { LockState, MemberUpdate, ServerEffects } from "../messages.ts";
-import { listLockMembers, type MemberKey, remembersMembers, type ServerState } from "../state.ts";
+import { hasDedicatedLock, listLockMembers, type MemberKey, type ServerState } from "../state.ts";
 import { hasSyncKey } from "./sync-key.ts";
 
 /** Renews a standby's member key. A primary's key is renewed with its lock. */
@@ -18,7 +18,7 @@ export function touchMember(
   age = 0,
 ): void {
   const { setup, self, hasAllData, isStopping, isRecovering } = state;
-  if (!hasSyncKey(setup.config) && !remembersMembers(setup)) return;
+  if (!hasSyncKey(setup.config) && !hasDedicatedLock(setup)) return;
   const update = {
     kind: "member",
     isAvailable: hasAllData && !isStopping && !isRecovering,
@@ -54,7 +54,7 @@ export function reportMembers(
   state: ServerState,
   at: LocalTime,
 ): Pick<LockState, "members" | "mayOmitMembers"> {
-  if (!remembersMembers(state.setup)) return {};
+  if (!hasDedicatedLock(state.setup)) return {};
   return {
     members: listMembers(state, at, ({ isAssumed }) => !isAssumed),
     mayOmitMembers: listMembers(state, at, ({ isAssumed }) => isAssumed === true).length > 0,

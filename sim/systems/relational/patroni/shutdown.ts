@@ -57,8 +57,7 @@ function stopServing(state: ServerState, releaseAfter: Duration, effects: Server
  * `wal_sender_timeout`. Assumption: that silence began with the first renewal that failed.
  */
 export function beginShutdownWait(state: ServerState): void {
-  const { config } = state.setup;
-  const { engine, standbyReads, retryTimeout, connectionTimeout } = config;
+  const { engine, standbyReads, retryTimeout, connectionTimeout } = state.setup.config;
   if (engine !== "postgresql" || !standbyReads) return;
   const { standbys, lockedUntil, readDelay = 0 } = state.primaryState!;
   const connected = [...standbys].filter(([, { connection }]) => connection === "open");

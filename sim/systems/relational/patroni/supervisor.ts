@@ -9,10 +9,9 @@ import { getWalEnd } from "../log.ts";
 import type { DiskRecord, LockState, ServerEffects } from "../messages.ts";
 import { probeSilentStandbys, reconnect } from "../replication.ts";
 import {
-  hasFullLeaderRace,
+  hasDedicatedLock,
   listOtherServers,
   readsLock,
-  remembersMembers,
   type ServerSetup,
   type ServerState,
 } from "../state.ts";
@@ -28,7 +27,6 @@ export function onFailoverLoop(state: ServerState, at: LocalTime, effects: Serve
   if (state.primaryState === undefined) touchMember(state, at, effects);
   if (!readsLock(state)) return actOnLock(state, at, effects);
   if (state.primaryState !== undefined) scheduleRetry(state, effects);
-  else if (at < state.lock.until && !isLastHolder(state) && !remembersMembers(state.setup)) return;
   readLock(state, at, effects);
 }
 
@@ -130,13 +128,12 @@ export function startSupervisor(
   if (state.lock.holder !== self) watchLock(state, at, effects);
   if (!restarted) return;
   // The lock may have expired while this standby was down.
-  if (hasFullLeaderRace(setup) && readsLock(state) && !isLastHolder(state))
-    readLock(state, at, effects);
+  if (readsLock(state) && !isLastHolder(state)) readLock(state, at, effects);
   const controlRecord = records.findLast((record) => record.kind === "control");
   if (controlRecord?.isShutDown) effects.persist({ kind: "control", isShutDown: false });
   if (controlRecord?.isShutDown || records.length === 0) reconnect(state, at, effects);
   else beginCrashRecovery(state, effects);
-  if (remembersMembers(setup)) touchMember(state, at, effects);
+  if (hasDedicatedLock(setup)) touchMember(state, at, effects);
 }
 
 function beginCrashRecovery(state: ServerState, effects: ServerEffects): void {
@@ -175,7 +172,7 @@ export function finishCrashRecovery(
   at: LocalTime,
   effects: ServerEffects,
 ): void {
-  if (hasFullLeaderRace(state.setup) && state.primaryState === undefined && at >= state.lock.until)
+  if (hasDedicatedLock(state.setup) && state.primaryState === undefined && at >= state.lock.until)
     effects.setTimer("started", ms(1), maxStandbyStartTime);
   else leaveRecovery(state, at, effects);
 }

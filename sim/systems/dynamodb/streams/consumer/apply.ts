@@ -1,7 +1,6 @@
 /**
  * Simulates the application code that processes a batch of stream records. The code fails on any
- * record whose partition key is `spec.poison`. `spec.partial` is set if it reports partial batch
- * failures.
+ * record whose partition key is `spec.poison`.
  */
 
 import { parseItemKey } from "../../../../parts/items/primary-key.ts";
@@ -10,29 +9,10 @@ import type { StreamRecord } from "../messages.ts";
 import { isIdempotent } from "./spec.ts";
 import type { ConsumerEffects, ConsumerState, ShardReader, Totals } from "./state.ts";
 
-/** True if the application code fails on these records. */
-export const failsOn = (
-  { setup: { spec } }: ConsumerState,
-  records: readonly StreamRecord[],
-): boolean => spec.poison !== undefined && findFirstFailure(spec.poison, records) !== -1;
-
 export const findFirstFailure = (poison: string, records: readonly StreamRecord[]): number =>
   records.findIndex(({ key }) => parseItemKey(key).partition === poison);
 
-/**
- * Returns the records that the code completes: all of them or, if it reports partial batch
- * failures, those before the first failure.
- */
-export function getCompletedRecords(
-  { setup: { spec } }: ConsumerState,
-  records: readonly StreamRecord[],
-): readonly StreamRecord[] {
-  if (spec.partial !== true || spec.poison === undefined) return records;
-  const failureIndex = findFirstFailure(spec.poison, records);
-  return failureIndex > 0 ? records.slice(0, failureIndex) : records;
-}
-
-export function applyRecords(state: ConsumerState, records: readonly StreamRecord[]): void {
+function applyRecords(state: ConsumerState, records: readonly StreamRecord[]): void {
   if (state.setup.spec.kind === "aggregate")
     state.totals = records.reduce(addToTotals, state.totals);
   else state.archived += records.length;

@@ -4,7 +4,7 @@
  * shards, so a client library's lease table is not modeled.
  *
  * This file dispatches events to their handlers and is the best place to start reading. A customer's
- * consumer continues in `event-source.ts`, and a global table's replicator in `batch-processing.ts`.
+ * consumer continues in `event-source.ts`, and a global table's replicator in `replicator-batches.ts`.
  */
 
 import type { Address, Role } from "../../../../kernel/role.ts";
@@ -21,9 +21,9 @@ import type { DynamoMessage } from "../../messages.ts";
 import { isResponse } from "../../request-path/requests.ts";
 import type { ShardInfo } from "../messages.ts";
 import { formatShardId, isRootShard } from "../shard-placement.ts";
-import { onBatchReplicated, onWorkDone } from "./batch-processing.ts";
 import { onEventSourceTimer } from "./event-source.ts";
 import { onIterator, onReadRejected, onRecords, pollShards } from "./polling.ts";
+import { onBatchReplicated, onWorkDone } from "./replicator-batches.ts";
 import { getConsumerBug } from "./spec.ts";
 import {
   type ConsumerEffects,

@@ -20,7 +20,7 @@ import {
   dropFromBatch,
   settleCall,
 } from "./batch-rules.ts";
-import { applyEventFilter } from "./batch-selection.ts";
+import { applyEventFilter } from "./event-filter.ts";
 import { enterRoute, leaveRoute } from "./route.ts";
 import { getConsumerBug, isIdempotent } from "./spec.ts";
 import {

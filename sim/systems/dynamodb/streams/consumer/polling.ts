@@ -1,20 +1,12 @@
-/**
- * A consumer polls each of its shards for records at a fixed interval. A shard's reader holds its
- * checkpoint (`checkpoint`), the send time of its pending request (`requestedAt`), and the records collected in
- * the current batching window (`buffered`).
- */
+/** A consumer polls each of its shards for records at a fixed interval. */
 
 import { between, type LocalTime, seconds } from "../../../../kernel/time.ts";
 import { isStandingBy } from "../../global-tables/standby-replicator.ts";
 import type { StreamReadRefused } from "../facts.ts";
 import type { IteratorResponse, StreamReadRejected, StreamRecords } from "../messages.ts";
 import { parseShardPartition } from "../shard-placement.ts";
-import { maxResponseBytes } from "../shard-reads.ts";
-import { sumRecordBytes } from "../stream-record.ts";
-import { beginBatch, finishShard } from "./batch-processing.ts";
-import { defaultBatchSize } from "./batch-rules.ts";
-import { applyEventFilter, shouldWaitForMore } from "./batch-selection.ts";
 import { canRead, onPage } from "./event-source.ts";
+import { beginBatch, finishShard } from "./replicator-batches.ts";
 import { getConsumerBug } from "./spec.ts";
 import {
   type ConsumerEffects,
@@ -73,11 +65,8 @@ function pollShard(state: ConsumerState, reader: ShardReader, effects: ConsumerE
     return effects.send(server, { kind: "get-records", iterator, limit, ...options });
   }
   if (iterator !== undefined) {
-    const { batch = defaultBatchSize, parallel = 1 } = setup.spec;
-    const limit = batch * parallel - (reader.buffered?.length ?? 0);
-    const request = { kind: "get-records", iterator, limit } as const;
-    const isReplicator = setup.replication !== undefined;
-    return effects.send(server, isReplicator ? { ...request, isReplicator } : request);
+    const limit = setup.config.replicationBatchSize;
+    return effects.send(server, { kind: "get-records", iterator, limit, isReplicator: true });
   }
   const startPosition = parent === undefined ? (setup.spec.from ?? "trim-horizon") : "trim-horizon";
   const sequence = getReadPosition(reader);
@@ -103,7 +92,7 @@ export function onRecords(
   at: LocalTime,
   effects: ConsumerEffects,
 ): void {
-  const { shard, asked: requestedPosition, records: page, next } = response;
+  const { shard, asked: requestedPosition, records, next } = response;
   const reader = state.readers.get(shard);
   // Ignore a response to an earlier request.
   if (
@@ -114,19 +103,6 @@ export function onRecords(
     return;
   reader.requestedAt = undefined;
   if (isEventSource(state.setup)) return onPage(state, reader, response, at, effects);
-  const received = reader.buffered === undefined ? page : [...reader.buffered, ...page];
-  const records = applyEventFilter(state, received);
-  if (next !== undefined && records.length > 0 && shouldWaitForMore(state, reader, received, at)) {
-    // Keep a full response and read on after it. A partial one will be read again, along with any
-    // records that have arrived by then.
-    if (sumRecordBytes(page) < maxResponseBytes) return;
-    reader.buffered = received;
-    reader.iterator = next;
-    return;
-  }
-  // End the batching window.
-  delete reader.windowStart;
-  delete reader.buffered;
   if (records.length > 0) return beginBatch(state, reader, { records, next }, effects);
   if (next === undefined) finishShard(state, reader, effects);
   else reader.iterator = next;
@@ -150,8 +126,6 @@ export function onReadRejected(
   effects.note(fact);
   if (reason === "limit-exceeded") return;
   reader.iterator = undefined;
-  // The new iterator starts at the checkpoint, so the gathered records will be read again.
-  delete reader.buffered;
   // The next records have been trimmed, so restart from the trim horizon.
   if (reason === "trimmed") rewind(reader);
 }

@@ -1,7 +1,7 @@
 /** A stream consumer's in-memory state, as plain data. */
 
 import type { Address, Effects } from "../../../../kernel/role.ts";
-import type { Duration, LocalTime } from "../../../../kernel/time.ts";
+import type { LocalTime } from "../../../../kernel/time.ts";
 import type { Lsn } from "../../../../parts/replication/replicated-log.ts";
 import type { Config } from "../../config.ts";
 import type {
@@ -45,12 +45,8 @@ export interface ShardReader {
   requestedAt: LocalTime | undefined;
   /** Only for an event source mapping, once it has read from the shard. */
   delivery?: ShardDelivery;
-  /** This field and the next two are not used by an event source mapping. */
-  batch: ConsumerBatch | undefined;
-  /** When the batching window for the next batch started. Absent if no records are waiting. */
-  windowStart?: LocalTime;
-  /** The records of earlier full responses in this batching window. Absent if there are none. */
-  buffered?: readonly StreamRecord[];
+  /** Only for a replicator. */
+  batch: ReplicatorBatch | undefined;
 }
 
 /** The records that an event source mapping has read from a shard, but not yet checkpointed. */
@@ -81,32 +77,11 @@ export interface FunctionLane extends BatchProgress {
   phase: "idle" | "gathering" | "calling" | "backing-off";
 }
 
-export interface ConsumerBatch {
+export interface ReplicatorBatch {
+  /** Never empty. */
   readonly records: readonly StreamRecord[];
-  /** True if this is the shard's last batch. */
-  readonly isLast: boolean;
+  /** Undefined if this is the shard's last batch. */
   readonly next: ShardIterator | undefined;
-  /** The number of records per attempt, which is less than the whole batch after a bisection. */
-  size: number;
-  failures: number;
-  /** The backoff before the next retry. */
-  wait: Duration;
-  /** Present if the batch is processed in concurrent lanes. */
-  readonly lanes?: readonly Lane[];
-}
-
-/** The records of a subset of the partition keys. */
-export interface Lane {
-  readonly records: readonly StreamRecord[];
-  /** The number of records completed. */
-  completed: number;
-  /** The number of records per attempt. */
-  size: number;
-  failures: number;
-  /** The backoff before the next retry. */
-  wait: Duration;
-  /** Sequence numbers of the records that were set aside. */
-  skipped: readonly Lsn[];
 }
 
 export interface ConsumerState {
@@ -169,7 +144,7 @@ export function writeCheckpoint(state: ConsumerState, effects: ConsumerEffects):
   if (route?.partner !== undefined && !route.isStandby) effects.send(route.partner, checkpoint);
 }
 
-/** A replicator, and a consumer in a replay of version 0.8.0 or earlier, processes one batch per poll. */
+/** True for a customer's consumer, and false for a global table's replicator. */
 export const isEventSource = ({ replication }: ConsumerSetup): boolean => replication === undefined;
 
 /** Returns the position after which the next read starts. */

@@ -11,7 +11,7 @@ import { servedFrom } from "../properties/checks/histories/served-from.ts";
 import { writesResume } from "../properties/checks/histories/writes-resume.ts";
 import { logInvariants } from "../properties/checks/replicated-log/log-invariants.ts";
 import type { Property } from "../properties/contracts/property.ts";
-import { checkAliases, getCheckName } from "../properties/results/check-aliases.ts";
+import { checkAliases } from "../properties/results/check-aliases.ts";
 import { splitsAndRepairsFinish } from "../properties/systems/dynamodb/background-work.ts";
 import {
   keepTheirReads,
@@ -141,7 +141,7 @@ export function renderChecksPage(checks: ReadonlyMap<string, readonly Property[]
       .filter(({ name }) => seen.size < seen.add(name).size)
       .map(
         ({ name, label, kind, statement }) =>
-          `| \`${getCheckName(name)}\` | ${label} | ${subjects[kind]} | ${statement} | ${describeFileUsage(getCheckName(name))} |\n`,
+          `| \`${name}\` | ${label} | ${subjects[kind]} | ${statement} | ${describeFileUsage(name)} |\n`,
       );
     return `\n## ${heading}\n\n| Name | Label | Examines | Requirement | In a file |\n| --- | --- | --- | --- | --- |\n${rows.sort().join("")}`;
   });

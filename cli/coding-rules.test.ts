@@ -8,7 +8,6 @@ import { fileURLToPath } from "node:url";
 import test from "ava";
 import { messagesConserved } from "../properties/checks/invariants/messages-conserved.ts";
 import type { SystemChecks } from "../properties/contracts/system-checks.ts";
-import { getCheckName } from "../properties/results/check-aliases.ts";
 import { groupBy } from "../sim/parts/collections/group-by.ts";
 
 const root = fileURLToPath(new URL("../", import.meta.url));
@@ -96,7 +95,7 @@ test("every run checks all invariants of its system and all generic invariants",
   for (const file of pure.filter((path) => /^properties\/systems\/[^/]+\/checks\.ts$/.test(path))) {
     const exported: Record<string, Partial<SystemChecks>> = await import(`../${file}`);
     for (const { name } of Object.values(exported).flatMap(({ invariants = [] }) => invariants)) {
-      declared.add(getCheckName(name));
+      declared.add(name);
     }
   }
   t.deepEqual([...declared].sort(compare), inFolder.sort(compare));

@@ -7,7 +7,6 @@ import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
-import { getCheckName } from "../properties/results/check-aliases.ts";
 import { renderAnimationFile } from "../reports/readme/animation-file.ts";
 import { renderCapacityFile } from "../reports/readme/capacity-file.ts";
 import { renderStudyFile } from "../reports/readme/study-file.ts";
@@ -182,10 +181,7 @@ test.serial("the table of bugs matches the recorded results [golden]", (t) => {
     .split("\n")
     .slice(1)
     .map((line) => line.split("\t"))
-    .map(
-      ([bug, caughtBy = "", count = ""]) =>
-        `| ${bug} | ${getCheckName(caughtBy)} | ${count.split(" ")[0]} |`,
-    );
+    .map(([bug, caughtBy = "", count = ""]) => `| ${bug} | ${caughtBy} | ${count.split(" ")[0]} |`);
   hold(t, "docs/generated/bugs.md", "| bug | caught by | seeds |", rows);
 });
 

@@ -1,23 +1,20 @@
-/** Users read and type the standard names of metrics and checks. Results keep the released ones. */
+/** A metric or check has one name in all output. Input may use its old name. */
 
 import { readFileSync } from "node:fs";
 import test from "ava";
-import { within } from "../properties/checks/figures/figures.ts";
 import { queriesAreCorrect } from "../properties/checks/histories/queries-are-correct.ts";
 import { getSystemChecks, underTest } from "../properties/contracts/system-checks.ts";
-import {
-  checkAliases,
-  findBreakReason,
-  getCheckName,
-  toCheckId,
-} from "../properties/results/check-aliases.ts";
+import { checkAliases, toStandardCheck } from "../properties/results/check-aliases.ts";
 import type { RunResult } from "../properties/results/run-result.ts";
+import { findBreakReason } from "../scenarios/engine/expectation.ts";
 import { runScenario } from "../scenarios/engine/run.ts";
 import { holds, type Scenario } from "../scenarios/engine/scenario.ts";
+import { metricWithin } from "../scenarios/scenario-file/expect/metric-within.ts";
 import { runFile } from "../scenarios/scenario-file/run-file.test-helper.ts";
 import { parseScenario } from "../scenarios/scenario-file/scenario-file.ts";
 import { renderCaseDetails } from "./commands/run/case-details.ts";
 import { formatRequestedMetrics } from "./commands/run/run-once.ts";
+import { createTestCli } from "./commands.test-helper.ts";
 import { memoryIo } from "./memory-io.test-helper.ts";
 import { createPaint } from "./terminal/terminal.ts";
 
@@ -36,33 +33,37 @@ test("every alias of a check resolves to a documented check", (t) => {
   const page = readFileSync(new URL("../docs/generated/checks.md", import.meta.url), "utf8");
   for (const pair of checkAliases) {
     const [id = "", name = ""] = pair.map((each) => each.replace("*", "roaming"));
-    t.deepEqual([getCheckName(id), toCheckId(name)], [name, id]);
+    t.deepEqual([id, name].map(toStandardCheck), [name, name]);
     t.true(page.includes(`\n| \`${name}\` |`), name);
   }
   const ids =
     "refused-by-name judges-agree added-things-stay-in stamps-rise mongodb-majority-stays";
-  t.deepEqual(ids.split(" ").map(getCheckName), [
+  t.deepEqual(ids.split(" ").map(toStandardCheck), [
     "throttling-errors-are-correct",
     "linearizability-checkers-agree",
     "set-additions-survive",
     "timestamps-increase",
     "mongodb-majority-writes-survive",
   ]);
-  t.is(queriesAreCorrect.name, "queries-agree");
+  t.is(queriesAreCorrect.name, "queries-are-correct");
 });
 
-test("a file gives the same JSON with either name, and the text has the standard one [slow]", async (t) => {
+test("a file gives the same JSON with either name, and all output has the standard one [check]", async (t) => {
   const result = store(
     (await runFile(createFile("requestTypes", "replication-groups-cover-all-keys"))).result,
   );
-  const released = store((await runFile(createFile("callsThatExist", "groups-are-whole"))).result);
+  const old = store((await runFile(createFile("callsThatExist", "groups-are-whole"))).result);
   // The hash identifies the file as written.
-  t.deepEqual({ ...result, descriptionHash: "" }, { ...released, descriptionHash: "" });
+  t.deepEqual({ ...result, descriptionHash: "" }, { ...old, descriptionHash: "" });
   t.is(result.verdict, "holds");
   const json = JSON.stringify(result);
-  for (const name of ["callsThatExist", "callsThatExist at least 1", "groups-are-whole"])
+  for (const name of [
+    "requestTypes",
+    "requestTypes at least 1",
+    "replication-groups-cover-all-keys",
+  ])
     t.true(json.includes(`"${name}"`), name);
-  t.notRegex(json, /requestTypes|replication-groups-cover-all-keys|WithFailures/);
+  t.notRegex(json, /callsThatExist|groups-are-whole|WaitServedOrNot/);
   t.regex(json, /It had \d+ [^"]*types/);
 
   const io = memoryIo({ directory: "/" });
@@ -76,7 +77,7 @@ test("a file gives the same JSON with either name, and the text has the standard
   t.notRegex(text, /callsThatExist|groups-are-whole|WaitServedOrNot/);
   const [present, earlier] = formatRequestedMetrics(result, ["requestTypes", "callsThatExist"]);
   t.regex(present![1], /^\d/);
-  t.is(earlier![1], present![1]);
+  t.deepEqual(earlier, present);
 });
 
 test("errors suggest the standard name", async (t) => {
@@ -91,30 +92,40 @@ test("errors suggest the standard name", async (t) => {
   );
 });
 
-test("within and breaksInvariants take either name", async (t) => {
+test("metricWithin and breaksInvariants take either name", async (t) => {
   const file = await parseScenario(base);
   const expect = ["requestTypes", "callsThatExist"].map((name, index) =>
-    holds(within(name, { atMost: index / 2 }, "", "")),
+    holds(metricWithin(name as "requestTypes", { max: index })),
   );
   const { properties } = run({ ...file, cases: [{ ...file.cases[0]!, expect }] }).cases[0]!;
   t.deepEqual(
     properties.filter(({ verdict }) => verdict === "broken").map(({ name }) => name),
-    ["callsThatExist at most 0", "callsThatExist at most 0.5"],
+    ["requestTypes at most 0", "requestTypes at most 1"],
   );
   for (const name of ["stamps-rise", "timestamps-increase"]) {
     const control = { ...file.cases[0]!, breaksInvariants: { [name]: "a reason" } };
-    t.is(findBreakReason(control, "stamps-rise"), "a reason");
+    t.is(findBreakReason(control, "timestamps-increase"), "a reason");
     t.is(findBreakReason(control, "logs-agree"), undefined);
   }
 });
 
-test("a user's recorder keeps a key that is also a standard name", async (t) => {
-  const file = await parseScenario(base);
-  const { system } = file.cases[0]!;
-  const recorders = () => [{ measures: () => ({ hintsStored: { value: 7, unit: "count" } }) }];
-  const own = underTest(system, { ...getSystemChecks(system), recorders });
-  const cases = [{ ...file.cases[0]!, system: own }];
-  const result = store(run({ ...file, figures: { "–": ["hintsStored"] }, cases }));
-  t.is(result.cases[0]!.measures.hintsStored?.value, 7);
-  t.deepEqual(result.figures, ["hintsStored"]);
+for (const key of ["hintsStored", "leaderships", "refusedVotes"])
+  test(`a user's recorder keeps the name of its metric ${key}`, async (t) => {
+    const file = await parseScenario(base);
+    const { system } = file.cases[0]!;
+    const recorders = () => [{ measures: () => ({ [key]: { value: 7, unit: "count" } }) }];
+    const own = underTest(system, { ...getSystemChecks(system), recorders });
+    const cases = [{ ...file.cases[0]!, system: own }];
+    const result = store(run({ ...file, figures: { "–": [key] }, cases }));
+    t.is(result.cases[0]!.measures[key]?.value, 7);
+    t.deepEqual(result.figures, [key]);
+    t.deepEqual(formatRequestedMetrics(result, [key]), [[key, "7"]]);
+  });
+
+test("--json has the names that --metrics and expect use [check]", async (t) => {
+  const { out } = await createTestCli(t).type("run", "leader-crash", "--seed", "1", "--json");
+  const [{ measures, properties }] = JSON.parse(out).cases;
+  t.true(measures.writeAttemptsServed.value > 0.9);
+  t.is(measures.writeOk, undefined);
+  t.true(properties.some(({ name }: { name: string }) => name === "commit-index-never-regresses"));
 });

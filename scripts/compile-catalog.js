@@ -76,13 +76,10 @@ export async function compileCatalog() {
     path.replaceAll("\\", "/"),
   );
   const sources = paths.filter((each) => each.endsWith(".yaml"));
-  const targets = sources.map(
-    (path) =>
-      `generated/${path.includes("/") ? "" : "tables/"}${toScenarioName(path)}.generated.ts`,
-  );
+  const targets = sources.map((path) => `generated/${toScenarioName(path)}.generated.ts`);
   for (const path of paths.filter((each) => each.endsWith(".generated.ts")))
     if (!targets.includes(path)) rmSync(new URL(path, folder));
-  mkdirSync(new URL("generated/tables/", folder), { recursive: true });
+  mkdirSync(new URL("generated/", folder), { recursive: true });
   const ownTime = getChangeTime(new URL(import.meta.url));
   let databases;
   for (const [index, path] of sources.entries()) {
@@ -90,9 +87,7 @@ export async function compileCatalog() {
     if (getChangeTime(target) > Math.max(getChangeTime(source), ownTime)) continue;
     const text = readFileSync(source, "utf8");
     const data = (await import("yaml")).parse(text);
-    const code = path.includes("/")
-      ? formatScenarioModule(path, text, data, (databases ??= await loadDatabases()))
-      : `export const table: Record<string, Record<string, string>> = ${JSON.stringify(data)};`;
+    const code = formatScenarioModule(path, text, data, (databases ??= await loadDatabases()));
     writeFileSync(target, `// Generated from ${path}. Do not edit.\n${code}\n`);
   }
 }

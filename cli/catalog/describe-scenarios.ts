@@ -1,6 +1,4 @@
-import { toCheckId } from "../../properties/results/check-aliases.ts";
 import { getCaseLabel } from "../../properties/results/lead.ts";
-import { toReleasedMetric } from "../../properties/results/metric-aliases.ts";
 import { explainNotComparable } from "../../scenarios/comparison/comparable.ts";
 import { listRunControls } from "../../scenarios/engine/overrides/controls.ts";
 import { labelCase } from "../../scenarios/engine/runner/prepare/case-labels.ts";
@@ -45,9 +43,7 @@ function describeScenario(scenario: Scenario): Omit<ListedScenario, "isFile"> {
     topic,
     question,
     claims,
-    figures: Object.fromEntries(
-      Object.entries(figures).map(([claim, names]) => [claim, names.map(toReleasedMetric)]),
-    ),
+    figures,
     cases: cases.map((each) => each.name),
     caseLabels: named.map((each) => getCaseLabel(run, each)),
     ...(controls.length > 0 && { controls }),
@@ -70,7 +66,7 @@ function listControlRuns(
     }));
   const invariants = Object.entries(breaksInvariants).map(([property, reason]) => ({
     case: name,
-    property: toCheckId(property),
+    property,
     because: reason,
   }));
   return [...expected, ...invariants];

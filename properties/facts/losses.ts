@@ -2,10 +2,8 @@
 
 import type { OverwriteCounts } from "../history-analysis/overwrite-causes.ts";
 import type { Loss, WriteFacts } from "../results/case-facts.ts";
-import { toCheckId } from "../results/check-aliases.ts";
 import type { LossKind } from "../results/incident.ts";
 import type { Measures } from "../results/measure.ts";
-import { getMetrics } from "../results/metric-aliases.ts";
 import type { CaseResult, PropertyResult } from "../results/run-result.ts";
 
 export const survivalCheck = "acknowledged-writes-survive";
@@ -20,7 +18,7 @@ type MeasuredWrites = Pick<CaseResult, "measures" | "properties" | "evidence"> &
 
 export function summarizeWrites(result: MeasuredWrites): WriteFacts {
   const { evidence, properties } = result;
-  const metrics = getMetrics(result);
+  const metrics = result.measures;
   const survival = properties.find(({ name }) => name === survivalCheck);
   const acknowledged = evidence?.writesAcknowledged ?? metrics.acknowledged?.value ?? 0;
   const readBack = metrics.writesReadBack?.value ?? evidence?.writesReadBack ?? survival?.checked;
@@ -33,7 +31,7 @@ export function summarizeWrites(result: MeasuredWrites): WriteFacts {
 }
 
 function listLosses(result: MeasuredWrites): readonly Loss[] {
-  const read = (name: string): number => getMetrics(result)[name]?.value ?? 0;
+  const read = (name: string): number => result.measures[name]?.value ?? 0;
   const { lost } = result;
   const counts: Partial<Record<LossKind, number>> = {};
   for (const { loss } of lost) counts[loss] = (counts[loss] ?? 0) + 1;
@@ -52,7 +50,7 @@ function listLosses(result: MeasuredWrites): readonly Loss[] {
     .sort(([, one], [, other]) => other - one)
     .map(([kind, count]) => {
       const cause = explainLoss(kind, result);
-      const isLowerBound = kind === "lost-updates" && !isUpdateCountExact(getMetrics(result));
+      const isLowerBound = kind === "lost-updates" && !isUpdateCountExact(result.measures);
       return { kind, count, ...(isLowerBound && { isLowerBound }), ...(cause && { cause }) };
     });
 }
@@ -78,7 +76,7 @@ function explainOverwrites(counts: OverwriteCounts | undefined): string {
 
 function explainLoss(kind: LossKind, result: MeasuredWrites): string | undefined {
   const { properties, evidence, weakReadCause, overwrites } = result;
-  const metrics = getMetrics(result);
+  const metrics = result.measures;
   const failures = properties.filter(({ verdict }) => verdict === "broken");
   if (kind === "rolled-back") return "rolled back, because the surviving log did not have them";
   if (kind === "conditional-conflicts")
@@ -121,4 +119,4 @@ export const isSevereLoss = (kind: LossKind): boolean => kind !== "conflicts" &&
 /** True if the check counts the same writes as the facts do. */
 export const isCountedAsLoss = (check: string, losses: WriteFacts["losses"]): boolean =>
   losses.some(({ kind }) => isSevereLoss(kind)) &&
-  [survivalCheck, toCheckId("set-additions-survive"), "no-lost-updates"].includes(check);
+  [survivalCheck, "set-additions-survive", "no-lost-updates"].includes(check);

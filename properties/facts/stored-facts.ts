@@ -9,7 +9,7 @@ import { minSlowdown } from "../metrics/outage-list.ts";
 import type { CaseFacts, FailureCount, RequestFacts } from "../results/case-facts.ts";
 import type { LossKind, OutageFacts } from "../results/incident.ts";
 import type { Measures } from "../results/measure.ts";
-import { getMetrics, toReleasedMetric } from "../results/metric-aliases.ts";
+import { listOldNames, toStandardMetric } from "../results/metric-aliases.ts";
 import type { CaseResult } from "../results/run-result.ts";
 import { summarizeWrites } from "./losses.ts";
 import { estimateStaleness } from "./staleness.ts";
@@ -69,7 +69,7 @@ function estimateRequests(metrics: Measures): RequestFacts | undefined {
 /** Finds the error in the released name of a count, such as `refusedConditionFailed`. */
 function parseFailureMetric(name: string, count: number): FailureCount | undefined {
   const [, reason] =
-    /^(?:refused|unanswered)(?!ByIndex$)([A-Z]\w*)$/.exec(toReleasedMetric(name)) ?? [];
+    /^(?:refused|unanswered)(?!ByIndex$)([A-Z]\w*)$/.exec(listOldNames(name)[0] ?? name) ?? [];
   if (reason === undefined || count === 0) return undefined;
   const [, limited] = /^(?:Table|Index)(Read|Write)/.exec(reason) ?? [];
   const access = limited === "Read" ? "read" : "write";
@@ -115,3 +115,6 @@ function estimateOutage(
   const until = from + Math.round(length * 1_000);
   return { from, until, ...(read("unfinishedOutages") > 0 && { isUnfinished: true }) };
 }
+
+const getMetrics = ({ measures }: { readonly measures: Measures }) =>
+  Object.fromEntries(Object.entries(measures).map(([name, it]) => [toStandardMetric(name), it]));

@@ -6,7 +6,6 @@ import type { Period } from "../history-analysis/periods.ts";
 import { getLossTone } from "../outcome/loss.ts";
 import type { CaseFacts } from "../results/case-facts.ts";
 import type { OutageFacts } from "../results/incident.ts";
-import { getMetrics } from "../results/metric-aliases.ts";
 import type { CaseResult } from "../results/run-result.ts";
 import type { LagFacts } from "../results/table-facts.ts";
 import type { ZoneFacts } from "../results/zone-facts.ts";
@@ -22,7 +21,7 @@ export function toCellImpact(result: CaseResult, cell: PlannedCell): CellImpact 
   const { zones = [], writes, lags = [], leadership, busiestResource: busiest } = facts;
   // A replica that is down or cut off falls behind as a matter of course.
   const areRunning = cell.parts.every(({ kind }) => kind === "slow-disk" || kind === "link");
-  const replicaLag = areRunning && getMetrics(result).replicaLagMax;
+  const replicaLag = areRunning && result.measures.replicaLagMax;
   return {
     clients: zones.map((each) => toZoneImpact(each, listZoneOutages(each, facts), cell)),
     lost: writes.losses.find(({ kind }) => getLossTone(kind) === "bad")?.count ?? 0,

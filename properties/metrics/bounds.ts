@@ -2,7 +2,6 @@
 
 import type { Finding } from "../contracts/property.ts";
 import type { Measure } from "../results/measure.ts";
-import { toStandardMetric } from "../results/metric-aliases.ts";
 import type { Verdict } from "../results/verdict.ts";
 
 export interface Bounds {
@@ -137,10 +136,9 @@ export const keepClientsRunning = "apply the fault only to servers, or add clien
  * @param findMetric looks up another metric of the run
  */
 export function explainLatencyBounds(
-  metric: string,
+  name: string,
   findMetric?: (name: string) => Measure | undefined,
 ): string {
-  const name = toStandardMetric(metric);
   const rename = (type: string) =>
     name.replace(/Latency\w*(P\d\d|Max)/, `${type}$1`).replace("P95", "P99");
   const withFailures = rename("LatencyWithFailures");
@@ -155,10 +153,10 @@ function explainBounds(metric: string, { lower, upper }: Bounds): string {
     return (metric.endsWith("Outage") ? Number.isFinite(upper) : lower > 0)
       ? "too few requests were sent at that time to measure it more exactly: raise the rate, and keep some clients running"
       : "the workload ended before every affected client zone showed a recovery: raise the duration or the rate";
-  if (/Served$|(^|\.)availability/.test(toStandardMetric(metric)))
+  if (/Served$|(^|\.)availability/.test(metric))
     return `no client ran for part of the workload: ${keepClientsRunning}`;
   if (/Latency/.test(metric)) return explainLatencyBounds(metric);
-  if (/^streamRecords/.test(toStandardMetric(metric)))
+  if (/^streamRecords/.test(metric))
     return "a consumer still had records waiting when the run ended: raise ending.settle";
   return /^lost/.test(metric)
     ? "the survival of some acknowledged writes could not be checked: use more keys, so that fewer are overwritten"

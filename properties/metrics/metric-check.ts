@@ -11,7 +11,7 @@ import {
   runCheck,
 } from "../contracts/property.ts";
 import type { Measure, Measures } from "../results/measure.ts";
-import { toStandardMetric, withStandardNames } from "../results/metric-aliases.ts";
+import { toStandardMetric } from "../results/metric-aliases.ts";
 import { type Metrics, metricRecords } from "../results/metric-records/metric-records.ts";
 import type { MetricScope } from "../results/metric-records/metric-scope.ts";
 import { toMetrics } from "./metric-values.ts";
@@ -46,10 +46,8 @@ function toCheckInput(measures: Measures, scope?: MetricScope): MetricCheckInput
   const byScope = checkInputs.get(measures) ?? new Map<typeof scope, MetricCheckInput>();
   if (byScope.has(scope)) return byScope.get(scope)!;
   let metrics: Metrics | undefined;
-  const getMetrics = () =>
-    (metrics ??= rejectUnknownNames(toMetrics(withStandardNames(measures), scope)));
+  const getMetrics = () => (metrics ??= rejectUnknownNames(toMetrics(measures, scope)));
   const fields: PropertyDescriptorMap = { metrics: { get: getMetrics } };
-  // The other name of a renamed metric is not enumerable.
   for (const [name, field] of Object.entries(Object.getOwnPropertyDescriptors(measures)))
     fields[name] = { ...field, value: field.value && rejectUseAsNumber(name, field.value) };
   const measured = Object.defineProperties({}, fields) as MetricCheckInput;
@@ -62,8 +60,7 @@ const rejectUseAsNumber = (name: string, measure: Measure): Measure =>
   Object.defineProperty({ ...measure }, Symbol.toPrimitive, {
     value(hint: string) {
       if (hint === "string") return measure.toString();
-      const standard = toStandardMetric(name);
-      const plain = /^\w+$/.test(standard) ? `metrics.${standard}` : `metrics["${standard}"]`;
+      const plain = /^\w+$/.test(name) ? `metrics.${name}` : `metrics["${name}"]`;
       throw new MetricUseError(
         `${name} is an object, but was used as a number: write check({ metrics }), and use ${plain}`,
       );

@@ -3,7 +3,6 @@
 import { lengthText, nameText, plainText, trimZeros } from "../../sim/parts/text/number-text.ts";
 import { findLeadLabel, type Lead } from "../results/lead.ts";
 import type { Measure, Measures } from "../results/measure.ts";
-import { getMetrics, toStandardMetric, withStandardNames } from "../results/metric-aliases.ts";
 import { count, harmful, type MetricRecord } from "../results/metric-records/metric-record.ts";
 import { metricRecords } from "../results/metric-records/metric-records.ts";
 import { isPrecise, selectExtreme } from "./bounds.ts";
@@ -11,7 +10,7 @@ import { measureText, valueText } from "./measure-text.ts";
 
 /** Splits `eu.readLatencyP50` into the tenant and the metric. Of "a|b", the first name counts. */
 function splitMetricName(names: string): readonly [tenant: string | undefined, metric: string] {
-  const name = toStandardMetric(names).split("|")[0]!;
+  const name = names.split("|")[0]!;
   const dot = name.lastIndexOf(".");
   return dot < 0 ? [undefined, name] : [name.slice(0, dot), name.slice(dot + 1)];
 }
@@ -41,7 +40,7 @@ export const selectMetrics = (metrics: Measures, names: readonly string[]): Meas
   Object.fromEntries(
     names.flatMap((name) => {
       const all = (metricRecords.get(name)?.sources ?? [name]).flatMap(
-        (source) => withStandardNames(metrics)[source] ?? [],
+        (source) => metrics[source] ?? [],
       );
       return all.length === 0 ? [] : [[name, all[1] ? selectExtreme(all, Math.max) : all[0]!]];
     }),
@@ -67,15 +66,13 @@ export function fillInDeadline(text: string, subjects: Subjects): string {
 
 /** Returns a metric's label, such as "write p99". The scenario's own label takes precedence. */
 export function getMetricLabel(name: string, lead?: Lead, subjects: Subjects = []): string {
-  const findLabel = (key: string) =>
-    findLeadLabel(lead?.labels && { labels: withStandardNames(lead.labels) }, key);
-  const ownLabel = findLabel(name);
+  const ownLabel = findLeadLabel(lead, name);
   if (ownLabel !== undefined) return ownLabel;
   if (name === "longestOutage" && subjects.some(({ hasMinority }) => hasMinority))
     return "write outage, except on the minority side";
   const [tenant, metric] = splitMetricName(name);
   const label =
-    findLabel(metric) ??
+    findLeadLabel(lead, metric) ??
     fillInDeadline(findMetricRecord(metric)?.label ?? nameText(metric), subjects);
   return tenant === undefined ? label : `${nameText(tenant)}: ${label}`;
 }
@@ -116,18 +113,16 @@ export function listScenarioMetrics({
   figures: metricNames = [],
   cases,
 }: MeasuredRun): readonly string[] {
-  const names = [...(lead?.metrics ?? []), ...metricNames].flatMap((name) =>
-    toStandardMetric(name).split("|"),
-  );
+  const names = [...(lead?.metrics ?? []), ...metricNames].flatMap((name) => name.split("|"));
   return [...new Set(names)].filter((name) =>
-    cases.some((each) => Object.hasOwn(getMetrics(each), name)),
+    cases.some((each) => Object.hasOwn(each.measures, name)),
   );
 }
 
 /** Lists the metrics that are shown by default: the scenario's, followed by those of every run. */
 export function listKeyMetrics(run: MeasuredRun): readonly string[] {
   const listValues = (name: string): readonly number[] =>
-    run.cases.flatMap((each) => getMetrics(each)[name]?.value ?? []);
+    run.cases.flatMap((each) => each.measures[name]?.value ?? []);
   const isNonzero = (name: string): boolean => listValues(name).some((value) => value !== 0);
   const hasWrites = isNonzero("writeAttempts") || isNonzero("acknowledged");
   const standard = [...metricRecords]

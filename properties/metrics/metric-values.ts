@@ -1,12 +1,6 @@
 /** Metrics as plain numbers in base units, for the library and for bounds. */
 
 import type { Measure, Measures } from "../results/measure.ts";
-import {
-  getMetrics,
-  toStandardMetric,
-  withBothNames,
-  withReleasedNames,
-} from "../results/metric-aliases.ts";
 import type { MetricRecord } from "../results/metric-records/metric-record.ts";
 import type { Metrics } from "../results/metric-records/metric-records.ts";
 import { metricRecords } from "../results/metric-records/metric-records.ts";
@@ -64,15 +58,12 @@ export function toMetrics(metrics: Measures, scope?: MetricScope): Metrics {
 }
 
 /** Adds the named metrics that the run omits while they are 0, because 0 answers a scenario's question. */
-export function withNamedZeros(recorded: Measures, names: readonly string[], scope: MetricScope) {
-  const metrics = getMetrics({ measures: recorded });
-  const zeros = names.map(toStandardMetric).flatMap((name) => {
+export function withNamedZeros(metrics: Measures, names: readonly string[], scope: MetricScope) {
+  const zeros = names.flatMap((name) => {
     const record = metricRecords.get(name);
     const isOmitted = record && !selectMetrics(metrics, [name])[name];
     const zero = isOmitted && findMeasure(metrics, name, record, scope);
     return zero ? [[name, zero] as const] : [];
   });
-  return zeros.length === 0
-    ? recorded
-    : withBothNames({ ...recorded, ...withReleasedNames(Object.fromEntries(zeros)) });
+  return zeros.length === 0 ? metrics : { ...metrics, ...Object.fromEntries(zeros) };
 }

@@ -15,7 +15,6 @@ import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import type { RequestId } from "../../sim/parts/requests/operation.ts";
 import type { FailureCount, RequestFacts, UnservedCount } from "../results/case-facts.ts";
 import type { Measure } from "../results/measure.ts";
-import { toReleasedMetric, toStandardMetric } from "../results/metric-aliases.ts";
 
 type Measures = Record<string, Measure>;
 
@@ -137,6 +136,12 @@ function countAlike<Description extends object>(
     .sort((one, other) => other.count - one.count);
 }
 
+const irregularNames = new Map([
+  ["failedWithNoAnswer", "failedWithoutResponse"],
+  ["failedWithTimeOut", "failedWithTimeout"],
+  ["rejectedWithOutOfTransactionNumbers", "rejectedWithXidWraparound"],
+]);
+
 function countByReason(
   total: string,
   prefix: string,
@@ -149,13 +154,10 @@ function countByReason(
     counts.set(name, (counts.get(name) ?? 0) + 1);
   }
   const reasons = [...counts].sort(([one], [other]) => (one < other ? -1 : 1));
-  // The round trip finds the errors with a name of their own, such as `failedWithoutResponse`.
   return {
     [total]: toCount(lastAttempts.length),
     ...Object.fromEntries(
-      reasons.map(
-        ([name, count]) => [toStandardMetric(toReleasedMetric(name)), toCount(count)] as const,
-      ),
+      reasons.map(([name, count]) => [irregularNames.get(name) ?? name, toCount(count)] as const),
     ),
   };
 }

@@ -5,7 +5,6 @@ import { summarizeWrites, survivalCheck } from "../facts/losses.ts";
 import { estimateStaleness } from "../facts/staleness.ts";
 import { getBounds } from "../metrics/bounds.ts";
 import type { ComparedCheck, ComparedSystem } from "../results/comparison-result.ts";
-import { withStandardNames } from "../results/metric-aliases.ts";
 import type { MeasuredCase, PropertyResult } from "../results/run-result.ts";
 import type { SideFacts } from "../results/table-facts.ts";
 
@@ -24,7 +23,7 @@ const staleIndexReads: SavedCheck = {
 
 function restoreResult(system: ComparedSystem): MeasuredCase {
   const { figures: measures, atLeast = [], evidence } = system;
-  const metrics = withStandardNames(measures);
+  const metrics = measures;
   const linearizability = restoreCheck({ name: "linearizable", ...system.linearizable });
   const properties = [linearizability, ...system.checks.map(restoreCheck)];
   if (metrics.indexOwnWriteMissRate?.value) properties.push(restoreCheck(staleIndexReads));

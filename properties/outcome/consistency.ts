@@ -4,8 +4,6 @@ import { countOf, lengthText } from "../../sim/parts/text/number-text.ts";
 import { staleCauses } from "../facts/staleness.ts";
 import { hasInjectedBug } from "../facts/violated-checks.ts";
 import type { CaseFacts } from "../results/case-facts.ts";
-import { getCheckName } from "../results/check-aliases.ts";
-import { getMetrics } from "../results/metric-aliases.ts";
 import type { OutcomeEntry } from "../results/outcome-result.ts";
 import type { MeasuredCase, StalenessCurve } from "../results/run-result.ts";
 import { describeRepeats, describeStaleness } from "./fact-text.ts";
@@ -193,9 +191,7 @@ function listConsumerAnomalies(
 ): readonly Problem[] {
   const routed = consumers.reduce((sum, it) => sum + (it.route ? it.outOfOrder : 0), 0);
   const reordered = readMetric(result, "streamRecordsOutOfOrder") - routed;
-  const isReported = violations.some(
-    ({ check }) => getCheckName(check.name) === "stream-consumers-match-tables",
-  );
+  const isReported = violations.some(({ check }) => check.name === "stream-consumers-match-tables");
   const wrong = isReported ? undefined : consumers.find(({ mismatch }) => mismatch);
   const text = "stream consumer does not match the table";
   return [
@@ -253,7 +249,7 @@ function listStaleReads(
       ),
     );
   // Results from earlier releases have only curves, which cover too few reads to quote a share.
-  const hasCounts = queries.length > 0 || getMetrics(result).staleReads !== undefined;
+  const hasCounts = queries.length > 0 || result.measures.staleReads !== undefined;
   // `behind[0]` is the number of returned items that were current.
   const fromCurves = (hasCounts ? [] : (result.staleness ?? []))
     .filter(({ items, behind: [current = items] }) => current < items)
@@ -299,7 +295,7 @@ const hasCheckedFreshness = (result: MeasuredCase, { staleness, queries = [] }: 
 
 /** Lists what the passed checks do not cover. */
 function listCoverageGaps(result: MeasuredCase, facts: CaseFacts): readonly string[] {
-  const metrics = getMetrics(result);
+  const metrics = result.measures;
   const hasUncheckedReads =
     readMetric(result, "eventualReadAttemptsServed") > 0 &&
     facts.staleness === undefined &&

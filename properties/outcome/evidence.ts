@@ -1,7 +1,6 @@
 /** Sums the evidence for a verdict over cases and runs, and formats it as text. */
 
 import { countOf, countText, lengthText } from "../../sim/parts/text/number-text.ts";
-import { getCheckName } from "../results/check-aliases.ts";
 import { getCheckLabel } from "../results/lead.ts";
 import type { CaseResult, RunEvidence } from "../results/run-result.ts";
 import type { CheckCaveat, SeedEvidence } from "../results/study-result.ts";
@@ -190,8 +189,7 @@ export function describeSearchEvidence(
   const { runs, runsWithFaults, faults, checks, skipped } = evidence;
   const ran = new Set(checks.map(({ name }) => name));
   const listed = checks.map(
-    (each) =>
-      getCheckName(each.name) + (each.runs === runs ? "" : ` (${countOf(each.runs, "run")})`),
+    (each) => each.name + (each.runs === runs ? "" : ` (${countOf(each.runs, "run")})`),
   );
   return [
     [
@@ -247,9 +245,7 @@ const describeWrites = ({
 
 const describeSkipped = (label: string, skipped: RunEvidence["skipped"]): EvidenceLines =>
   [...new Set(skipped.map(({ reason }) => reason))].map((reason, index) => {
-    const names = skipped
-      .filter((each) => each.reason === reason)
-      .map(({ name }) => getCheckName(name));
+    const names = skipped.filter((each) => each.reason === reason).map(({ name }) => name);
     return [index === 0 ? label : "", `${abbreviate(names)}: ${reason}`];
   });
 

@@ -1,7 +1,6 @@
 /** The observations from which the entries and the label of an outcome are built. */
 
 import type { FailureCause } from "../../sim/client/request-classes.ts";
-import { getMetrics } from "../results/metric-aliases.ts";
 import type { OutcomeEntry, OutcomeTone, Topic } from "../results/outcome-result.ts";
 import type { MeasuredCase } from "../results/run-result.ts";
 
@@ -40,7 +39,7 @@ export const lowerFirst = (text: string): string =>
 
 /** Returns 0 for an absent metric, so it can show a problem but not the absence of one. */
 export const readMetric = (result: Pick<MeasuredCase, "measures">, name: string): number =>
-  getMetrics(result)[name]?.value ?? 0;
+  result.measures[name]?.value ?? 0;
 
 export const hasPassed = ({ properties }: MeasuredCase, check: string): boolean =>
   properties.some(({ name, verdict }) => name === check && verdict === "holds");

@@ -5,7 +5,6 @@ import { getBounds, getOutageScale, isPrecise } from "../metrics/bounds.ts";
 import { findMetricRecord, formatMetric, getMetricLabel } from "../metrics/metric-labels.ts";
 import { findLeadLabel, getCheckLabel } from "../results/lead.ts";
 import type { Measure } from "../results/measure.ts";
-import { getMetrics, toStandardMetric } from "../results/metric-aliases.ts";
 import type { CaseResult, RunResult } from "../results/run-result.ts";
 import { formatOutageBounds, listOutageColumns } from "./availability-cells.ts";
 import { isLongestLag, namedColumns, standardColumns } from "./case-cells.ts";
@@ -29,17 +28,16 @@ export function listMetricColumns(run: ScoredRun, names: readonly string[]): rea
 function createColumns(run: ScoredRun, name: string, label: string): readonly Column[] {
   const { cases, baseline = [], lead } = run;
   const all = [...cases, ...baseline];
-  const metric = toStandardMetric(name);
-  const hasOwnLabel = findLeadLabel(lead, name) ?? findLeadLabel(lead, metric);
-  if (metric === "longestOutage" || metric === "minorityOutage") {
+  const hasOwnLabel = findLeadLabel(lead, name);
+  if (name === "longestOutage" || name === "minorityOutage") {
     const columns = listOutageColumns(all);
     const isDivided = columns.some((each) => each !== standardColumns.longestOutage);
     if (isDivided && !hasOwnLabel) return columns;
   }
-  const named = isLongestLag(metric, all) ? standardColumns.lag : namedColumns.get(metric);
+  const named = isLongestLag(name, all) ? standardColumns.lag : namedColumns.get(name);
   if (named !== undefined) {
-    const keepsHeading = !hasOwnLabel && namedColumns.has(metric);
-    return [keepsHeading ? named : { ...named, heading: capitalize(label), metric }];
+    const keepsHeading = !hasOwnLabel && namedColumns.has(name);
+    return [keepsHeading ? named : { ...named, heading: capitalize(label), metric: name }];
   }
   const check = cases.flatMap(({ properties }) => properties).find((each) => each.name === name);
   const heading = capitalize(check ? getCheckLabel(check, lead) : label);
@@ -51,7 +49,7 @@ function describeValue(
   name: string,
   cases: RunResult["cases"],
 ): ScorecardCell | undefined {
-  const metrics = getMetrics(result);
+  const metrics = result.measures;
   const check = result.properties.find((each) => each.name === name);
   if (check !== undefined)
     return { text: { holds: "yes", broken: "no", unknown: "undecided" }[check.verdict] };
@@ -61,7 +59,7 @@ function describeValue(
   const { harmfulAbove, isZeroIfAbsent } = findMetricRecord(name) ?? {};
   const unit = cases
     .filter((each) => each.system === result.system)
-    .map((each) => getMetrics(each)[name]?.unit)
+    .map((each) => each.measures[name]?.unit)
     .find((each) => each === "count" || (each === "share" && isZeroIfAbsent && metrics.requests));
   return unit && harmfulAbove === 0 ? describeMeasure(name, { value: 0, unit }) : undefined;
 }

@@ -3,8 +3,8 @@
 import { getCaseFacts } from "../facts/stored-facts.ts";
 import { isControlRun } from "../facts/violated-checks.ts";
 import { findMetricRecord, listKeyMetrics } from "../metrics/metric-labels.ts";
+import { createNameResolver } from "../results/check-aliases.ts";
 import { expectsFailure, getCaseLabel } from "../results/lead.ts";
-import { toStandardMetric } from "../results/metric-aliases.ts";
 import type { CaseResult, RunResult } from "../results/run-result.ts";
 import { locateSides } from "./availability-cells.ts";
 import { withCapLabel } from "./cap.ts";
@@ -44,8 +44,7 @@ function listDefaultColumns(run: RunResult): readonly Column[] {
   const { lead, figures, capacity, cases, descriptionHash } = run;
   const limited = cases.flatMap(({ properties }) => properties.flatMap((it) => it.metric ?? []));
   const isOwn = (name: string) =>
-    (figures !== undefined && descriptionHash === undefined) ||
-    limited.map(toStandardMetric).includes(name);
+    (figures !== undefined && descriptionHash === undefined) || limited.includes(name);
   const others = (lead?.metrics ? [] : (figures ?? listKeyMetrics(run))).filter((name) => {
     const { topic, shown = "if-nonzero" } = findMetricRecord(name) ?? {};
     // The capacity answer states the cost in the table's own mode.
@@ -65,9 +64,7 @@ function isRepeated(name: string): boolean {
 /** Lists the standard columns with a kind of harm that neither the answer nor the metrics cover. */
 function listHarmColumns(run: RunResult, names: readonly string[]): readonly Column[] {
   const cases = listFinishedCases(run);
-  const covered = new Set(
-    names.flatMap((each) => toStandardMetric(each).split("|")).map(classifyMetric),
-  );
+  const covered = new Set(names.flatMap((each) => each.split("|")).map(classifyMetric));
   const losses = listMetricColumns(
     run,
     names.filter((name) => findMetricRecord(name)?.isDamage),
@@ -111,7 +108,7 @@ function classifyMetric(name: string): string | undefined {
 export function createBriefScorecard(run: RunResult, metrics: readonly string[] = []): Scorecard {
   const { lead } = run;
   const finished = listFinishedCases(run);
-  const names = [...metrics, ...(lead?.metrics ?? [])];
+  const names = [...metrics.map(createNameResolver(run.cases)), ...(lead?.metrics ?? [])];
   const others = lead?.metrics?.length
     ? listHarmColumns(run, names)
     : listDefaultColumns(run).filter((column) => {

@@ -1,7 +1,6 @@
 /** The wording of results that the system does not guarantee, or that rest on an assumption. */
 
 import { toStandardSettings } from "../../sim/parts/settings/setting.ts";
-import { toStandardMetric } from "../results/metric-aliases.ts";
 import type { CaseResult, PropertyResult } from "../results/run-result.ts";
 import { findAssumedLag } from "./lag-text.ts";
 
@@ -12,7 +11,7 @@ export function describeAssumption(
   { metric }: PropertyResult,
   { facts, settings }: CaseResult,
 ): string | undefined {
-  const names = facts && metric && findAssumedLag(facts, toStandardMetric(metric));
+  const names = facts && metric && findAssumedLag(facts, metric);
   if (!names) return undefined;
   const values = toStandardSettings(settings)
     .filter(({ name }) => names.includes(name))

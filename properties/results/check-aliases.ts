@@ -1,14 +1,6 @@
-/**
- * The names that checks had up to release 0.3.0. Such a name remains the check's ID, which is the
- * `name` of the check, of its result and in JSON. Readers see the standard name, and may type either.
- */
+/** The old names of checks. Input is translated where it is read, and no other code knows them. */
 
-import {
-  createTranslator,
-  parseAliases,
-  toReleasedMetric,
-  toStandardMetric,
-} from "./metric-aliases.ts";
+import { createTranslator, parseAliases, toStandardMetric } from "./metric-aliases.ts";
 
 export const checkAliases = parseAliases(`
 added-things-stay-in=set-additions-survive archive-is-whole=log-archive-is-complete
@@ -62,23 +54,31 @@ writes-follow-readers=write-timestamps-follow-reads writes-in-order=writes-keep-
 *-customers-never-go-back=*-customers-reads-are-monotonic
 *-customers-writes-stay=*-customers-writes-survive`);
 
-const toName = createTranslator(checkAliases);
-const toId = createTranslator(checkAliases.map(([id, name]) => [name, id]));
+const translate = createTranslator(checkAliases);
 
-/** The name of a bound contains a metric, as in "throttledByGsi at least 10". */
-const words = /[\w.-]+/g;
+/** Also translates metrics, because the name of a limit has one, as in "throttledByGsi at least 10". */
+export const toStandardCheck = (name: string): string =>
+  `${name}`.replace(/[\w.-]+/g, (word) => toStandardMetric(translate(word)));
 
-export const toCheckId = (name: string): string =>
-  name.replace(words, (word) => toReleasedMetric(toId(word)));
+/**
+ * Translates the name of a metric or a check, or each one in "a|b". A user's own metric or check
+ * may be named like an old one, so a name that the run has stays as it is.
+ */
+export const resolveName = (names: string, known: readonly string[]): string =>
+  `${names}`.replace(/[^|]+/g, (name) => (known.includes(name) ? name : toStandardCheck(name)));
 
-export const getCheckName = (id: string): string =>
-  `${id}`.replace(words, (word) => toStandardMetric(toName(word)));
+interface NamedResults {
+  readonly name: string;
+  readonly measures: object;
+  readonly properties?: readonly { readonly name: string }[];
+}
 
-export const isSameCheck = (one: string, other: string): boolean =>
-  getCheckName(one) === getCheckName(other);
-
-/** Returns the reason why a case expects an invariant to fail, if it does. */
-export const findBreakReason = (
-  { breaksInvariants = {} }: { readonly breaksInvariants?: Readonly<Record<string, string>> },
-  invariant: string,
-) => Object.entries(breaksInvariants).find(([name]) => isSameCheck(name, invariant))?.[1];
+/** Returns `resolveName` for the cases of a run. */
+export function createNameResolver(cases: readonly NamedResults[]): (names: string) => string {
+  const known = cases.flatMap(({ name, measures, properties = [] }) => [
+    name,
+    ...Object.keys(measures),
+    ...properties.map((each) => each.name),
+  ]);
+  return (names) => resolveName(names, known);
+}

@@ -1,7 +1,5 @@
 /** The choice of the picture that opens a report, and of the cases that its headline is about. */
 
-import { getCheckName } from "./check-aliases.ts";
-
 export const leadPictures = [
   "animation",
   "availability",
@@ -41,11 +39,11 @@ interface NamedCheck {
 
 /** Returns the name of a check for readers. The scenario's own label takes precedence. */
 export const getCheckLabel = ({ name, label }: NamedCheck, lead?: Lead): string =>
-  findLeadLabel(lead, name) ?? label ?? getCheckName(name);
+  findLeadLabel(lead, name) ?? label ?? name;
 
 /** Names a check inside a sentence. A label is a clause, so it needs quotation marks. */
 export const quoteCheckLabel = (name: string, label = name): string =>
-  label === name || label === getCheckName(name) ? getCheckName(name) : `"${label}"`;
+  label === name ? name : `"${label}"`;
 
 interface NamedCase {
   readonly name: string;

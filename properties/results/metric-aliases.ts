@@ -1,15 +1,10 @@
-/**
- * The names that metrics had up to release 0.3.0. Results and their JSON keep them as keys, and
- * every input accepts them. All other code uses the standard names.
- */
-
-import type { Measures } from "./measure.ts";
+/** The old names of metrics. Input is translated where it is read, and no other code knows them. */
 
 export const parseAliases = (pairs: string) =>
   pairs
     .trim()
     .split(/\s+/)
-    .map((pair) => pair.split("=") as [released: string, standard: string]);
+    .map((pair) => pair.split("=") as [old: string, standard: string]);
 
 /** A `*` stands for the rest of the name. The first match counts. */
 export const metricAliases = parseAliases(`
@@ -81,69 +76,14 @@ export function createTranslator(pairs: Pairs): (name: string) => string {
   };
 }
 
-/** The returned function also translates "tenant.metric" and "metric|alternative". */
-function createMetricTranslator(pairs: Pairs) {
-  const translate = createTranslator(pairs);
-  return (names: string): string => `${names}`.replace(/(?<=^|[.|])\w+(?=$|\|)/g, translate);
-}
+const translate = createTranslator(metricAliases);
 
-export const toStandardMetric = createMetricTranslator(metricAliases);
+/** Also translates "tenant.metric" and "metric|alternative". */
+export const toStandardMetric = (names: string): string =>
+  `${names}`.replace(/(?<=^|[.|])\w+(?=$|\|)/g, translate);
 
-/** MongoDB has always reported `acknowledgedRolledBack`, so that name is not translated back. */
-export const toReleasedMetric = createMetricTranslator(
-  metricAliases.filter(([, to]) => to !== "acknowledgedRolledBack").map(([from, to]) => [to, from]),
-);
-
-const firstAliases = new Map(metricAliases.map(([from, to]) => [to, from] as const).reverse());
-
-export const listMetricAliases = (names: readonly string[]) =>
-  names.flatMap((name) => {
-    const alias = firstAliases.get(name) ?? toReleasedMetric(name);
-    return alias === name ? [] : [[alias, name] as const];
-  });
-
-type ByName<Value> = Readonly<Record<string, Value>>;
-
-/**
- * Renames the keys, except where the new key already exists. Each value stays readable under its
- * other name, which is not enumerable and so not stored: `lookUpsEach` and `metadataLookupsPerRequest`
- * give the same value, but JSON has only one of them.
- */
-function renameKeys<Value>(values: ByName<Value>, rename: (name: string) => string): ByName<Value> {
-  const renamed: Record<string, Value> = {};
-  const entries = new Map(Object.entries(values));
-  for (const [name, value] of entries)
-    renamed[entries.has(rename(name)) ? name : rename(name)] = value;
-  for (const [name, value] of entries) {
-    const standard = toStandardMetric(name);
-    const isReleasedName = toReleasedMetric(standard) === name;
-    for (const alias of [name, isReleasedName ? standard : toReleasedMetric(name)])
-      if (!Object.hasOwn(renamed, alias)) Object.defineProperty(renamed, alias, { value });
-  }
-  return renamed;
-}
-
-export const withReleasedNames = <Value>(values: ByName<Value>) =>
-  renameKeys(values, toReleasedMetric);
-
-/** Keeps the keys, which a user's own recorder may have chosen. */
-export const withBothNames = <Value>(values: ByName<Value>) => renameKeys(values, (name) => name);
-
-const views = new WeakMap<object, ByName<unknown>>();
-
-export function withStandardNames<Value>(values: ByName<Value>): ByName<Value> {
-  if (!views.has(values)) views.set(values, renameKeys(values, toStandardMetric));
-  return views.get(values) as ByName<Value>;
-}
-
-/** The only way to read the metrics of a result, which may come from a file or another thread. */
-export const getMetrics = (result: { readonly measures: Measures }): Measures =>
-  withStandardNames(result.measures);
-
-/** Makes a built-in recorder report the keys that results have. */
-export function withReleasedKeys<Recorder extends { measures(run: never): Measures }>(
-  recorder: Recorder,
-): Recorder {
-  const measure = recorder.measures.bind(recorder);
-  return Object.assign(recorder, { measures: (run: never) => withReleasedNames(measure(run)) });
-}
+/** Lists the old names of a metric. */
+export const listOldNames = (name: string): readonly string[] =>
+  metricAliases
+    .map(([old, standard]) => createTranslator([[standard, old]])(name))
+    .filter((old) => old !== name);

@@ -7,7 +7,6 @@ import { examineCase, findEarlyStop } from "../outcome/case-outcome.ts";
 import { createRunScorecard } from "../outcome/run-scorecard.ts";
 import { summarizeFaults } from "../outcome/setup-line.ts";
 import { getCaseLabel, getCheckLabel } from "../results/lead.ts";
-import { getMetrics, toStandardMetric } from "../results/metric-aliases.ts";
 import type { SimulatedCase } from "../results/run-inputs.ts";
 import type { CaseResult, PropertyResult, RunResult } from "../results/run-result.ts";
 import type { CaseSample, SampleCell, SampleMeasure } from "../results/study-result.ts";
@@ -54,7 +53,7 @@ const keepColumns = (cells: readonly SampleCell[], headings: readonly string[]) 
 
 export function sampleCase(result: CaseResult, setup?: SimulatedCase): CaseSample {
   const { name, mergedCases, system, verdict, properties, deadline, fingerprint } = result;
-  const measured = getMetrics(result);
+  const measured = result.measures;
   const facts = getCaseFacts(result);
   const faults = setup && summarizeFaults(result.faults);
   const examined = examineCase(result);
@@ -65,7 +64,7 @@ export function sampleCase(result: CaseResult, setup?: SimulatedCase): CaseSampl
   );
   // The model may write "us-east-1" as "us_east_1".
   const keyMetrics = expected
-    .flatMap(({ metric }) => (metric ? toStandardMetric(metric) : []))
+    .flatMap(({ metric }) => metric ?? [])
     .map((each) => (each in measured ? each : each.replaceAll("-", "_")))
     .sort((one, other) => (one < other ? -1 : 1));
   // A stopped run counts its pending requests as timeouts, and has no final reads.
@@ -105,7 +104,7 @@ function sampleExpectation(check: PropertyResult) {
           subject: limit.subject,
           limit: limit.range,
           ...(metric && {
-            bounds: { metric: toStandardMetric(metric), values: [atLeast, atMost].flat() },
+            bounds: { metric, values: [atLeast, atMost].flat() },
           }),
         }
       : { subject: getCheckLabel(check) + (expected === "broken" ? " is violated" : "") };

@@ -20,7 +20,6 @@ import {
   type ScorecardCell,
 } from "../../properties/outcome/scorecard.ts";
 import type { ComparedSystem, Comparison } from "../../properties/results/comparison-result.ts";
-import { getMetrics } from "../../properties/results/metric-aliases.ts";
 import type { MeasuredCase } from "../../properties/results/run-result.ts";
 import { shareText } from "../../sim/parts/text/number-text.ts";
 import { groupByCap, wasPartitioned } from "./cap-groups.ts";
@@ -190,7 +189,7 @@ function describeStaleReads(result: MeasuredCase): ScorecardCell | undefined {
   const { staleness, linearizability } = getCaseFacts(result);
   if (staleness?.share) return { tone: "degraded", text: shareText(staleness.share) };
   const isFresh =
-    staleness || linearizability?.verdict === "holds" || getMetrics(result).staleReads?.value === 0;
+    staleness || linearizability?.verdict === "holds" || result.measures.staleReads?.value === 0;
   return isFresh ? { text: "None" } : undefined;
 }
 

@@ -1,6 +1,5 @@
 /** The expectations and the `verdict:` sentence of a comparison on one seed. */
 
-import { getCheckName } from "../../properties/results/check-aliases.ts";
 import type {
   ComparedExpectation,
   ComparedSystem,
@@ -42,7 +41,7 @@ export function listExpectationRows(systems: readonly ComparedSystem[]): readonl
 }
 
 const describeViolations = ({ broken }: ComparedSystem): readonly string[] =>
-  broken.map((check) => `violates one of its own guarantees: ${getCheckName(check)}`);
+  broken.map((check) => `violates one of its own guarantees: ${check}`);
 
 const describeUndecided = ({ undecided = [] }: ComparedSystem): readonly string[] =>
   undecided.map((check) => `could not confirm ${check}`);

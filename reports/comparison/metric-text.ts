@@ -1,7 +1,6 @@
 import { measureText } from "../../properties/metrics/measure-text.ts";
 import type { ComparedSystem } from "../../properties/results/comparison-result.ts";
 import type { Measure } from "../../properties/results/measure.ts";
-import { withStandardNames } from "../../properties/results/metric-aliases.ts";
 import { plainText } from "../../sim/parts/text/number-text.ts";
 
 /** Formats a metric, omitting the unit if the metric's label already includes it. */
@@ -14,10 +13,7 @@ export function formatSystemMetric(
   { figures, atLeast = [], smallSamples = {} }: ComparedSystem,
   name: string,
 ): string | undefined {
-  const [metric, sample] = [
-    withStandardNames(figures)[name],
-    withStandardNames(smallSamples)[name],
-  ];
+  const [metric, sample] = [figures[name], smallSamples[name]];
   // A percentage of a few requests would look more precise than it is.
   if (metric && sample !== undefined) return `${Math.round(metric.value * sample)} of ${sample}`;
   return (

@@ -3,7 +3,6 @@
 import { comparedMetrics, getMetricLabel } from "../../properties/metrics/metric-labels.ts";
 import { describeUnchecked } from "../../properties/outcome/unchecked-expectations.ts";
 import type { ComparedSystem, Comparison } from "../../properties/results/comparison-result.ts";
-import { withStandardNames } from "../../properties/results/metric-aliases.ts";
 import type { RecordedInputs } from "../../properties/results/run-inputs.ts";
 import { validateOptions } from "../../sim/parts/settings/options.ts";
 import { countOf, lengthText } from "../../sim/parts/text/number-text.ts";
@@ -126,7 +125,7 @@ function renderMetrics({ systems, deadline }: Comparison): Markup {
       (name): MetricRow => [findCheckLabel(systems, name), (system) => renderCheck(system, name)],
     ),
     ...comparedMetrics
-      .filter((name) => systems.some((system) => name in withStandardNames(system.figures)))
+      .filter((name) => systems.some((system) => name in system.figures))
       .map(
         (name): MetricRow => [
           getMetricLabel(name, undefined, [

@@ -2,7 +2,6 @@
 
 import { listNotableLags } from "../../properties/facts/notable-lags.ts";
 import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
-import { toStandardMetric } from "../../properties/results/metric-aliases.ts";
 import type { CaseRecording } from "../../properties/results/run-result.ts";
 import { findMax } from "../statistics/collections.ts";
 import { isAboutStream } from "../summary/consumer-table.ts";
@@ -70,7 +69,7 @@ export function buildLagCharts({ leadCases, result, incident }: LeadInput): read
   const metrics = isAboutStream(result) ? [...named, "streamLagMax"] : named;
   const matching = distributions
     .flat()
-    .filter(({ explains }) => metrics.some((name) => explains.test(toStandardMetric(name))));
+    .filter(({ explains }) => metrics.some((name) => explains.test(name)));
   const scope = incident?.scope.lag;
   const affected = splitByConsumer(leadCases[0]!)
     .filter(({ kind, index, region }) => kind === scope?.kind && (index ?? region) === scope.name)

@@ -1,7 +1,6 @@
 /** The chart rows about lag: over time, and as distributions. */
 
 import type { LagDistribution } from "../../properties/results/lag-distribution.ts";
-import { getMetrics } from "../../properties/results/metric-aliases.ts";
 import type { CaseResult, StalenessCurve } from "../../properties/results/run-result.ts";
 import { countOf, lengthText, shareText } from "../../sim/parts/text/number-text.ts";
 import { findMax } from "../statistics/collections.ts";
@@ -104,7 +103,7 @@ const shareRow = { kind: "series", unit: "%", max: 100 } as const;
 const toPercent = (share: number): number => Math.round(share * 1e5) / 1e3;
 
 export function buildDistributionRow(lag: LagDistribution, result: CaseResult): SeriesRow {
-  const stale = getMetrics(result).staleEventualReadShare;
+  const stale = result.measures.staleEventualReadShare;
   const { kind, count, samples: times } = lag;
   const values = times.map((_, rank) => toPercent((rank + 1) / times.length));
   const isStale = kind === "stale";

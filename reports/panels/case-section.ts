@@ -2,7 +2,6 @@ import { describeRunEvidence } from "../../properties/outcome/evidence.ts";
 import { allowsCheckMark, describeCaseOutcome } from "../../properties/outcome/outcome.ts";
 import { getCaseLabel } from "../../properties/results/lead.ts";
 import { listCaseChecks } from "../../properties/results/limit-results.ts";
-import { getMetrics } from "../../properties/results/metric-aliases.ts";
 import type { CaseResult, RunRecording, RunResult } from "../../properties/results/run-result.ts";
 import { countOf } from "../../sim/parts/text/number-text.ts";
 import { renderRequestsPanel } from "../inspector/requests-panel.ts";
@@ -75,7 +74,7 @@ const renderNumbersPanel = (
     `case-${number}-numbers`,
     "Numbers",
     "How many attempts succeeded, counting each retry, and how did the others end?",
-    [renderNumbers(summary, getMetrics(recording.result), lead, recording.result.deadline)],
+    [renderNumbers(summary, recording.result.measures, lead, recording.result.deadline)],
   );
 
 const maxRows = 6;

@@ -1,6 +1,5 @@
 import { type CheckStatus, describeCheckStatus } from "../../properties/outcome/expectations.ts";
 import { describeStanding } from "../../properties/outcome/standing-text.ts";
-import { getCheckName } from "../../properties/results/check-aliases.ts";
 import { isAllowedFailure } from "../../properties/results/lead.ts";
 import type { PropertyResult } from "../../properties/results/run-result.ts";
 import { countText, instantText } from "../../sim/parts/text/number-text.ts";
@@ -49,7 +48,7 @@ function renderCheckRow(
   // Ranks 0 and 1 are the unexpected and the inconclusive results.
   const attentionClass = rank < 2 ? ` off ${color}` : "";
   return markup`<tr class="check${attentionClass}"><td><span class="${color === undefined ? "soft" : `badge ${color}`}">${symbol && markup`<span aria-hidden="true">${getVerdictGlyph(symbol)}</span>`}${text}</span></td>
-<td>${label !== undefined && markup`<b>${label}</b><br>`}${statement}<span class="under"><code>${getCheckName(name)}</code> · ${kindLabels[kind]}</span></td>
+<td>${label !== undefined && markup`<b>${label}</b><br>`}${statement}<span class="under"><code>${name}</code> · ${kindLabels[kind]}</span></td>
 <td>${expected === "broken" ? markup`<span class="meant">${isAllowedFailure(property) ? "allowed" : "expected"} to fail</span>` : expected}</td><td>${verdict}</td>
 <td class="number">${countText(checked)}</td>
 <td class="number">${renderFirstViolation(property, context)}</td>

@@ -1,4 +1,3 @@
-import { getCheckName } from "../../properties/results/check-aliases.ts";
 import type { CaseInputs } from "../../properties/results/run-inputs.ts";
 import type {
   CaseRecording,
@@ -78,7 +77,7 @@ ${settings.map((each) => renderSettingRow({ ...each, name: each.standardName ?? 
 `;
 
 const renderSettingRow = ({ name, value, unit, isDefault, meaning, source }: SettingUsed): Markup =>
-  markup`<tr${isDefault && markup` class="default"`}><td><code>${name}</code></td><td class="number">${isDefault ? value : markup`<b>${value}</b>`}</td><td>${unit}</td><td>${meaning}</td><td>${name === "bug" ? getCheckName(source) : source}</td></tr>
+  markup`<tr${isDefault && markup` class="default"`}><td><code>${name}</code></td><td class="number">${isDefault ? value : markup`<b>${value}</b>`}</td><td>${unit}</td><td>${meaning}</td><td>${source}</td></tr>
 `;
 
 function renderFaultList(faults: readonly FaultBand[]): Markup {

@@ -1,5 +1,4 @@
 import type { Measure } from "../../properties/results/measure.ts";
-import { getMetrics } from "../../properties/results/metric-aliases.ts";
 import type { StalenessCurve } from "../../properties/results/run-result.ts";
 import { countText, lengthText, shareText } from "../../sim/parts/text/number-text.ts";
 import { renderCollapsedPanel } from "../layout/collapsed-panel.ts";
@@ -34,7 +33,7 @@ export function renderStalenessPanel(view: CaseView): Markup | false {
     "Staleness",
     "How soon after a write is acknowledged do reads return it?",
     [
-      markup`<div class="wide" tabindex="0">${renderSummaryTable(rows, getMetrics(view.recording.result))}</div>
+      markup`<div class="wide" tabindex="0">${renderSummaryTable(rows, view.recording.result.measures)}</div>
 <p class="small soft note">A read is N behind if it missed N newer versions of the item that were acknowledged before it began.${hasSessions(rows) && " The last three columns count reads that missed the client's own write, returned an older version than its earlier read of the same type, or missed a causally earlier write."}</p>`,
       renderChart(buildDistributionChart("visibility", staleness.map(buildVisibilityRow)), view, {
         caption: `The shares of reads that returned a write (or a newer one) and that missed it, by the time since it was acknowledged. Delays without reads are blank, and those over 10 s count as 10 s. Steps with under ${minItemsPerInterval} reads are merged.`,

@@ -4,7 +4,6 @@ import { toBaseUnit } from "../../properties/metrics/metric-values.ts";
 import { columnMetrics, namedColumns } from "../../properties/outcome/case-cells.ts";
 import type { Scorecard } from "../../properties/outcome/scorecard.ts";
 import type { Measure } from "../../properties/results/measure.ts";
-import { getMetrics } from "../../properties/results/metric-aliases.ts";
 import type { CaseResult, RunResult } from "../../properties/results/run-result.ts";
 import { sampleCells } from "../../properties/study/study-cells.ts";
 
@@ -17,7 +16,7 @@ const amountKeys = ["longestWait", "longestOutage", "lost", "lag"];
 const isShare = (amount: Measure | undefined) => amount?.unit.startsWith("share");
 
 function createMeasurer(result: CaseResult) {
-  const [cells, metrics] = [sampleCells(result), getMetrics(result)];
+  const [cells, metrics] = [sampleCells(result), result.measures];
   return (heading: string, metric = ""): Measure | undefined => {
     const standardHeading = metric ? namedColumns.get(metric)?.heading : heading;
     const { key = "", size } = cells.find((each) => each.heading === standardHeading) ?? {};

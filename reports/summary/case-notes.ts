@@ -24,7 +24,6 @@ import { describeThrottlingCauses } from "../../properties/outcome/throttling-te
 import { listTopologyRows } from "../../properties/outcome/topology-text.ts";
 import { listAuthoredNotes } from "../../properties/results/authored-notes.ts";
 import { getCaseLabel } from "../../properties/results/lead.ts";
-import { getMetrics, toStandardMetric } from "../../properties/results/metric-aliases.ts";
 import type { RunResult } from "../../properties/results/run-result.ts";
 import { countOf } from "../../sim/parts/text/number-text.ts";
 import { describeStandIns } from "../text/fault-descriptions.ts";
@@ -48,8 +47,7 @@ const noteRanks = {
  */
 export function listCaseNotes(result: RunResult, omitsTopology = false): readonly LabeledLine[] {
   const { cases, lead } = result;
-  const hasColumn = (metric: string) =>
-    !lead?.metrics?.length || lead.metrics.map(toStandardMetric).includes(metric);
+  const hasColumn = (metric: string) => !lead?.metrics?.length || lead.metrics.includes(metric);
   const notes = new Map<string, { kind: LabeledLine[0]; rank: number; labels: string[] }>();
   for (const each of cases) {
     const add = (text: string, rank: number, kind: LabeledLine[0] = "note"): void => {
@@ -61,7 +59,7 @@ export function listCaseNotes(result: RunResult, omitsTopology = false): readonl
     // Without retries, the column of throttled attempts already gives the share of requests.
     const isThrottlingShown =
       lead?.metrics?.includes("throttledShare") &&
-      getMetrics(each).throttled?.value === countFailures(facts.requests, "throttled");
+      each.measures.throttled?.value === countFailures(facts.requests, "throttled");
     const limits = describeThrottlingCauses(
       facts.throttling?.map(({ hotKey: _, ...rest }) => rest),
     );

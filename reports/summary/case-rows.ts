@@ -28,7 +28,6 @@ import { findEarlyStop, type OutcomeEntry } from "../../properties/outcome/outco
 import type { CaseFacts, LeadershipFacts } from "../../properties/results/case-facts.ts";
 import { getCaseLabel } from "../../properties/results/lead.ts";
 import type { Measures } from "../../properties/results/measure.ts";
-import { getMetrics } from "../../properties/results/metric-aliases.ts";
 import type { CaseResult, RunResult } from "../../properties/results/run-result.ts";
 import { countOf, countText, lengthText } from "../../sim/parts/text/number-text.ts";
 import { type Field, type LabeledLine, labelFirst } from "./layout.ts";
@@ -44,7 +43,7 @@ export function listCaseRows(
   isVerbose = false,
 ): readonly Field[] {
   const [onlyCase] = result.cases as [CaseResult];
-  const metrics = getMetrics(onlyCase);
+  const metrics = onlyCase.measures;
   const { outcome, problems } = examineCase(onlyCase);
   const { consistency, loss, otherViolations } = outcome;
   const findings: readonly (Field | false)[] = [
@@ -135,7 +134,7 @@ function listAvailability(
   facts: CaseFacts,
   isVerbose: boolean,
 ): readonly Field[] {
-  const { conditionsFailed } = getMetrics(result);
+  const { conditionsFailed } = result.measures;
   const { requests, leadership } = facts;
   if (requests === undefined) return [["requests", "none"]];
   const { failures, throttledAttempts } = requests;

@@ -4,7 +4,6 @@ import { survivalCheck } from "../../properties/facts/losses.ts";
 import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
 import { capitalize } from "../../properties/outcome/findings.ts";
 import { describeStanding, qualifyCheck } from "../../properties/outcome/standing-text.ts";
-import { getCheckName } from "../../properties/results/check-aliases.ts";
 import { getCaseLabel, getCheckLabel, isAllowedFailure } from "../../properties/results/lead.ts";
 import type { CaseResult, PropertyResult, RunResult } from "../../properties/results/run-result.ts";
 import type { SkipCause, SkippedCheck } from "../../properties/results/verdict.ts";
@@ -103,8 +102,7 @@ export function listFailedChecks(
     return shown.map((check): FailedCheck => {
       const verdict = check.verdict === "broken" ? "broken" : "unknown";
       const label = getCheckLabel(check, result.lead);
-      const checkName = getCheckName(check.name);
-      const name = label === checkName ? label : `${label} (${checkName})`;
+      const name = label === check.name ? label : `${label} (${check.name})`;
       const heading = `${describeStatus(check)}: ${name}${scope}`;
       const reason = formatReason(check);
       const texts =

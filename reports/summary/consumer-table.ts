@@ -2,16 +2,13 @@
 
 import { examineCase } from "../../properties/outcome/case-outcome.ts";
 import type { Scorecard, ScorecardCell, ScorecardRow } from "../../properties/outcome/scorecard.ts";
-import { getCheckName } from "../../properties/results/check-aliases.ts";
 import { getCaseLabel } from "../../properties/results/lead.ts";
-import { toStandardMetric } from "../../properties/results/metric-aliases.ts";
 import type { CaseResult, RunResult } from "../../properties/results/run-result.ts";
 import type { ConsumerFacts } from "../../properties/results/table-facts.ts";
 import { countText, lengthText } from "../../sim/parts/text/number-text.ts";
 
 /** Matches the names of the metrics and checks of a stream and its consumers. */
-const isStreamName = (name: string): boolean =>
-  /^(stream|consumers-)/.test(toStandardMetric(getCheckName(name)));
+const isStreamName = (name: string): boolean => /^(stream|consumers-)/.test(name);
 
 function isCaseAboutStream(result: CaseResult): boolean {
   const { lags = [], consumers = [] } = result.facts ?? {};

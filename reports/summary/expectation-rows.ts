@@ -3,7 +3,6 @@
 import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
 import { describeMeasuredValue } from "../../properties/outcome/expectations.ts";
 import { explainWaitingInLimit } from "../../properties/outcome/waiting-limits.ts";
-import { getMetrics } from "../../properties/results/metric-aliases.ts";
 import type { MeasuredCase, PropertyResult } from "../../properties/results/run-result.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { countOf } from "../../sim/parts/text/number-text.ts";
@@ -80,7 +79,7 @@ export function explainMeasuredValue(
   const cause = explainWaitingInLimit(check, verdict, facts) ?? (isSlow && facts.writeLatencyCause);
   if (cause) return [`${prefix}${check.limit?.subject ?? metric}: ${cause}`];
   // The latency rows cover only served requests, so they can be far below such a measured value.
-  return metric.includes("Latency") && getMetrics(result)[metric]?.lower !== undefined
+  return metric.includes("Latency") && result.measures[metric]?.lower !== undefined
     ? ["a limit on latency also counts the waits of requests that were not served"]
     : [];
 }

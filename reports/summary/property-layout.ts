@@ -5,7 +5,6 @@ import { measureText } from "../../properties/metrics/measure-text.ts";
 import { quantile } from "../../properties/metrics/quantile.ts";
 import { capitalize } from "../../properties/outcome/findings.ts";
 import type { Scorecard, ScorecardCell, ScorecardRow } from "../../properties/outcome/scorecard.ts";
-import { toStandardMetric } from "../../properties/results/metric-aliases.ts";
 import type {
   ComparedRun,
   ExpectationSummary,
@@ -64,7 +63,7 @@ function formatWorst(run: ComparedRun): string {
 /** The charts show the latency of served requests, but a limit also counts the others. */
 function describeServedLatency(run: ComparedRun): string | undefined {
   const { measure, metric = "" } = run.compared;
-  return /Latency/.test(toStandardMetric(metric)) && getBounds(measure).lower > measure.value
+  return /Latency/.test(metric) && getBounds(measure).lower > measure.value
     ? `served requests: ${formatValue(run, measure.value)}`
     : undefined;
 }

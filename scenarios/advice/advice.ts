@@ -7,7 +7,6 @@ import type {
   WorstMoment,
 } from "../../properties/capacity/capacity-plan.ts";
 import type { RegionalPrices } from "../../properties/results/bills.ts";
-import { getMetrics } from "../../properties/results/metric-aliases.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
 import { validateOptions } from "../../sim/parts/settings/options.ts";
@@ -300,10 +299,10 @@ function runWorstMoment(
     record: false,
   }).recording.result.cases[0]!;
   const latencies = ["write", "eventualRead", "strongRead"].flatMap(
-    (kind) => getMetrics(result)[`${kind}LatencyP99`]?.value ?? [],
+    (kind) => result.measures[`${kind}LatencyP99`]?.value ?? [],
   );
   return {
     latency: latencies.length === 0 ? undefined : Math.max(...latencies),
-    unservedShare: 1 - (getMetrics(result).requestsServed?.value ?? 1),
+    unservedShare: 1 - (result.measures.requestsServed?.value ?? 1),
   };
 }

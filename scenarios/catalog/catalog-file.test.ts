@@ -5,7 +5,6 @@ import { parse } from "yaml";
 import type { Case, Scenario } from "../engine/scenario.ts";
 import { parseScenario } from "../scenario-file/scenario-file.ts";
 import { scenarioFiles } from "../test/baselines/scenario-names.test-helper.ts";
-import { table as aliases } from "./generated/tables/case-aliases.generated.ts";
 
 const names = readdirSync(new URL("./", import.meta.url), { recursive: true, encoding: "utf8" })
   .flatMap((path) => /[/\\]([\w-]+)\.yaml$/.exec(path)?.[1] ?? [])
@@ -19,7 +18,7 @@ test("at least 70 scenarios are files, including those of the README", (t) => {
     t.true(names.includes(name), name);
 });
 
-test("every copy is valid for the published schema, and every alias has its case [slow]", async (t) => {
+test("every copy is valid for the published schema [slow]", async (t) => {
   const schema = JSON.parse(readFileSync("docs/scenario.schema.json", "utf8"));
   const validate = new Ajv({
     allowUnionTypes: true,
@@ -28,17 +27,12 @@ test("every copy is valid for the published schema, and every alias has its case
   }).compile(schema);
   for (const name of names)
     t.true(validate(parse((await load(name)).text)), `${name}: ${JSON.stringify(validate.errors)}`);
-  for (const [name, byLabel] of Object.entries(aliases)) {
-    const labels = Object.values((await load(name)).default.lead.labels);
-    for (const label of Object.keys(byLabel)) t.true(labels.includes(label), `${name}: ${label}`);
-  }
 });
 
-test("a case has its standard name in the file and its released name in results", async (t) => {
+test("a case has the same name in the file and in results", async (t) => {
   const { text, default: scenario } = await load("gray-failure-of-a-leader");
   t.is(parse(text).cases[1].name, "without pre-vote");
-  t.is(scenario.cases[1].name, "asking off");
-  t.is(scenario.lead.labels["asking off"], "without pre-vote");
+  t.is(scenario.cases[1].name, "without pre-vote");
 });
 
 test("what the file gives all cases stays on the scenario, where a program can replace it", async (t) => {

@@ -1,15 +1,12 @@
 /**
  * Turns a scenario file of the catalog into a named scenario. It compiles like any other file. The
- * catalog adds only its topic, seeds and claims, and the names under which its results were released.
+ * catalog adds only its topic, seeds and claims.
  */
 
-import { within } from "../../properties/checks/figures/figures.ts";
-import { omitUndefined } from "../../sim/parts/settings/omit-undefined.ts";
 import { markBuiltIn } from "../engine/expectation.ts";
 import { pathListers } from "../engine/overrides/edit-scenario.ts";
-import type { Case, Scenario } from "../engine/scenario.ts";
+import { type Case, type Scenario, scenario } from "../engine/scenario.ts";
 import type { Topic } from "../engine/topics.ts";
-import { parseShare } from "../inputs/workload/quantities.ts";
 import {
   type SystemFactories,
   type SystemModules,
@@ -17,7 +14,6 @@ import {
 } from "../scenario-file/deployment/systems.ts";
 import { makeEditable } from "../scenario-file/scenario-file.ts";
 import { openSource, readScenarioSource } from "../scenario-file/scenario-reader.ts";
-import { catalogScenario } from "./catalog-scenario.ts";
 
 /** The last key of the file. A copy does not have it. */
 export interface CatalogEntry {
@@ -56,25 +52,13 @@ export function addCatalogEntry(
   pathListers.set(file, pathListers.get(read.file!)!);
   const figures = Object.entries({ ...claims, "–": metrics }).filter(([, names]) => names.length);
   const cases = read.cases.map(({ name, ...each }): Case => {
-    const expect = each.expect.map(withReleasedName).map(markBuiltIn);
+    const expect = each.expect.map(markBuiltIn);
     return { ...(file.hasCases && { name: name! }), ...each, expect };
   });
-  return catalogScenario({
+  return scenario({
     ...{ ...rest, topic, file, cases, claims: Object.keys(claims) },
     ...(compared && { compared: { ...compared, expect: compared.expect.map(markBuiltIn) } }),
     ...(seeds && { seeds: { first: 1, count: seeds } }),
     ...(figures.length > 0 && { figures: Object.fromEntries(figures) }),
   });
-}
-
-/** Results name a check after its bounds without their units, as in "longestOutage at most 500". */
-function withReleasedName(expectation: Case["expect"][number]) {
-  const { property } = expectation;
-  if (!property.metric || !property.name.startsWith(`${property.metric} at `)) return expectation;
-  const [atLeast, atMost] = [/ at least (\S+)/, / at most (\S+)/].map((pattern) => {
-    const text = pattern.exec(property.name)?.[1];
-    return text?.endsWith("%") ? parseShare(text) : text ? Number.parseFloat(text) : undefined;
-  });
-  const { name } = within(property.metric, omitUndefined({ atLeast, atMost }), "", "");
-  return { ...expectation, property: { ...property, name } };
 }

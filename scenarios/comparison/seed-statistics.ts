@@ -8,7 +8,6 @@ import type {
   ComparisonOverSeeds,
   SystemOverSeeds,
 } from "../../properties/results/comparison-result.ts";
-import { withReleasedNames, withStandardNames } from "../../properties/results/metric-aliases.ts";
 import type { CaseSample, Study } from "../../properties/results/study-result.ts";
 import { worstVerdict } from "../../properties/results/verdict.ts";
 import { StudyCollector } from "../../properties/study/collector.ts";
@@ -82,7 +81,7 @@ function mergeUnchecked(
 function toSample(system: ComparedSystem): CaseSample {
   const { name, sample, figures, atLeast = [] } = system;
   const metrics = { ...sample?.metrics };
-  for (const [key, measure] of Object.entries(withStandardNames(figures))) {
+  for (const [key, measure] of Object.entries(figures)) {
     const isLowerBound = atLeast.includes(key) || metrics[key]?.isLowerBound;
     metrics[key] = { ...toSampleMeasure(measure), ...(isLowerBound && { isLowerBound }) };
   }
@@ -114,7 +113,7 @@ function listMeans({ points, columns }: Study, system: string, other?: string) {
       return [[name, { ...mean, ...estimate }] as const];
     },
   );
-  return withReleasedNames(Object.fromEntries(means));
+  return Object.fromEntries(means);
 }
 
 type SeedDetails = Omit<SystemOverSeeds, "figures" | "differences">;

@@ -17,7 +17,6 @@ import { minSample } from "../../properties/outcome/case-outcome.ts";
 import type { ComparedSystem } from "../../properties/results/comparison-result.ts";
 import { getCheckLabel } from "../../properties/results/lead.ts";
 import type { Measures } from "../../properties/results/measure.ts";
-import { getMetrics, withReleasedNames } from "../../properties/results/metric-aliases.ts";
 import { consistency } from "../../properties/results/metric-records/consistency-records.ts";
 import type {
   CaseResult,
@@ -81,7 +80,7 @@ export function summarizeSystemRun(
   const { loadEnds } = world.assembled.phases;
   const staleRequests = new Set(details.stale.map(({ request }) => request));
   const stale = load.filter(({ request }) => staleRequests.has(request));
-  const metrics = selectComparedMetrics(getMetrics(result), load, world);
+  const metrics = selectComparedMetrics(result.measures, load, world);
   const lowerBounds = Object.entries(metrics).flatMap(([metric, each]) =>
     !isPrecise(each) || (metric === "appliedTwice" && each.value > 0) ? metric : [],
   );
@@ -95,7 +94,7 @@ export function summarizeSystemRun(
   return {
     name,
     result: reduceResult(result, world.isReplayed ? checks : []),
-    figures: withReleasedNames(metrics),
+    figures: metrics,
     linearizable: {
       ...explainLinearizability(operations, finding, stale),
       ...toCheckOutcome(facts.linearizability ?? finding),
@@ -107,7 +106,7 @@ export function summarizeSystemRun(
     course: buildAvailabilityTimeline({ ...world, requests, stale, loadEnds }),
     ...(lowerBounds.length > 0 && { atLeast: lowerBounds }),
     ...(smallSamples.length > 0 && {
-      smallSamples: withReleasedNames(Object.fromEntries(smallSamples)),
+      smallSamples: Object.fromEntries(smallSamples),
     }),
     ...(sides && { sides }),
     ...(leadership && { leadership }),

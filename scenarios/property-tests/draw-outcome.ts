@@ -1,6 +1,5 @@
 /** Reduces a draw to plain data, which any thread can compute, and words the verdict over the draws. */
 
-import { getCheckName } from "../../properties/results/check-aliases.ts";
 import type { CaseResult, PropertyResult } from "../../properties/results/run-result.ts";
 import { countOf } from "../../sim/parts/text/number-text.ts";
 import {
@@ -93,7 +92,7 @@ function describeUnknown({
 }: Extract<Sample, { check: unknown }>): UnknownDraw {
   const { row, caseIndex } = check;
   return {
-    sentence: `The result of ${getCheckName(row.name)} is unknown on seed ${result.seed} (${result.cases[caseIndex]!.name}): ${row.reason}.`,
+    sentence: `The result of ${row.name} is unknown on seed ${result.seed} (${result.cases[caseIndex]!.name}): ${row.reason}.`,
     file: formatFile(),
   };
 }
@@ -137,6 +136,6 @@ export function findDoubt(verdict: SearchVerdict<UnknownDraw>): string | undefin
   if (emptyReason) return emptyReason;
   return (
     idle[0] &&
-    `${getCheckName(idle[0].property)} (${idle[0].case}) was expected to fail in one of ${runs}, and did not.`
+    `${idle[0].property} (${idle[0].case}) was expected to fail in one of ${runs}, and did not.`
   );
 }

@@ -1,6 +1,5 @@
 /** Tries to break the expectations that passed although the system does not guarantee them. */
 
-import { getCheckName } from "../../properties/results/check-aliases.ts";
 import type { PropertyResult } from "../../properties/results/run-result.ts";
 import { addReadBack } from "./read-back-rerun.ts";
 import { runOnce, type Sample, type SampleRun } from "./sample.ts";
@@ -65,7 +64,7 @@ export class UnguaranteedPasses {
         : this.repeatedChecks.has(row.name)
           ? "use a few keys, and long faults such as network partitions"
           : "use workload.readBack, a few keys, and long faults such as network partitions";
-      return `${getCheckName(row.name)} passed, but is not guaranteed (${caseName}), because ${row.notGuaranteed}. To look for a violation, ${advice}.`;
+      return `${row.name} passed, but is not guaranteed (${caseName}), because ${row.notGuaranteed}. To look for a violation, ${advice}.`;
     });
   }
 }
@@ -94,7 +93,7 @@ export function repeatWithReadBack(sample: Sample): Sample | undefined {
 export function planReadBack(sample: SampleRun) {
   const passes = listPasses(sample).filter(({ row }) => !concernsLoss(row));
   const cases = new Set(passes.map(({ caseIndex }) => caseIndex));
-  const isSession = passes.some(({ row }) => sessionChecks.test(getCheckName(row.name)));
+  const isSession = passes.some(({ row }) => sessionChecks.test(row.name));
   return { passes, changed: cases.size > 0 ? addReadBack(sample, cases, isSession) : undefined };
 }
 

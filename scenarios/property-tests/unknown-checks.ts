@@ -4,7 +4,6 @@ import { findMetricRecord, selectMetrics } from "../../properties/metrics/metric
 import { findEarlyStop } from "../../properties/outcome/case-outcome.ts";
 import { hasOnlyFailedWrites, seedEvidence } from "../../properties/outcome/evidence.ts";
 import type { Measure } from "../../properties/results/measure.ts";
-import { getMetrics, toStandardMetric } from "../../properties/results/metric-aliases.ts";
 import type { CaseResult, PropertyResult, RunResult } from "../../properties/results/run-result.ts";
 import { isFaultGuard } from "../engine/runner/evaluate/fault-effects.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
@@ -33,7 +32,7 @@ function classify(row: PropertyResult, result: CaseResult, { expect }: Case): Un
   const limitsOutage =
     row.aspect === "availability" &&
     expect.some(({ property }) => property.name === row.name && "isNumeric" in property);
-  const metric = toStandardMetric(row.metric ?? (limitsOutage ? "longestOutage" : ""));
+  const metric = row.metric ?? (limitsOutage ? "longestOutage" : "");
   const measure = findMetric(result, metric);
   const { states, isMaximum } = findMetricRecord(metric) ?? {};
   const isOpen =
@@ -56,4 +55,4 @@ function isLatencyOfFailedRequests(result: CaseResult, metric: string): boolean 
 
 /** The metrics of the Region "us-east-1" start with "us_east_1". */
 const findMetric = (result: CaseResult, name: string): Measure | undefined =>
-  Object.values(selectMetrics(getMetrics(result), [name, name.replaceAll("-", "_")]))[0];
+  Object.values(selectMetrics(result.measures, [name, name.replaceAll("-", "_")]))[0];

@@ -14,7 +14,7 @@ import {
   type YAMLMap,
 } from "yaml";
 import { isColumnName } from "../../properties/outcome/case-cells.ts";
-import { getCheckName } from "../../properties/results/check-aliases.ts";
+import { toStandardCheck } from "../../properties/results/check-aliases.ts";
 import { asObject, isObject, type JsonObject, tryParseJson } from "../inputs/parsing.ts";
 import { invariantNames } from "./expect/check-systems.ts";
 import { findBoundedMetric } from "./expect/metrics.ts";
@@ -95,7 +95,7 @@ const listScopes = (scope: unknown): readonly JsonObject[] =>
     : [];
 
 const listExpected = (scopes: readonly JsonObject[], key: "holds" | "violated") =>
-  scopes.flatMap(({ expect }) => listChecks(asObject(expect)[key])).map(getCheckName);
+  scopes.flatMap(({ expect }) => listChecks(asObject(expect)[key])).map(toStandardCheck);
 
 const hasKey = (value: unknown, key: string): boolean =>
   typeof value === "object" &&
@@ -118,10 +118,10 @@ function isControlRun(run: unknown, { expect }: JsonObject): boolean {
 function keepHolds(scope: JsonObject, inherited: readonly string[] = []): JsonObject {
   const { holds, survives } = asObject(scope.expect);
   const own = listChecks(holds);
-  const overridden = [...own.map(getCheckName), ...listExpected([scope], "violated")];
-  const all = [...inherited.filter((name) => !overridden.includes(getCheckName(name))), ...own];
+  const overridden = [...own.map(toStandardCheck), ...listExpected([scope], "violated")];
+  const all = [...inherited.filter((name) => !overridden.includes(toStandardCheck(name))), ...own];
   const violated = listExpected(listScopes(scope), "violated");
-  const moved = all.filter((name) => violated.includes(getCheckName(name)));
+  const moved = all.filter((name) => violated.includes(toStandardCheck(name)));
   const held = all.filter((name) => !moved.includes(name));
   const expect = {
     ...(held.length > 0 && { holds: isSame(held, own) ? holds : held }),
@@ -200,7 +200,7 @@ function repairReferences(
   // Results call the check of strong reads "linearizable" too.
   const checks = held.includes("strong-reads-linearizable") ? [...held, "linearizable"] : held;
   const isShown = (name: string) =>
-    checks.includes(getCheckName(name)) ||
+    checks.includes(toStandardCheck(name)) ||
     isColumnName(name) ||
     findBoundedMetric(name.split(".").at(-1)!) !== undefined;
   const keepShown = (value: unknown, name: string) =>

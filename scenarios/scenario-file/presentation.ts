@@ -2,8 +2,7 @@
 
 import { columnMetrics, isColumnName, namedColumns } from "../../properties/outcome/case-cells.ts";
 import { capitalize } from "../../properties/outcome/findings.ts";
-import { getCheckName } from "../../properties/results/check-aliases.ts";
-import { toStandardMetric } from "../../properties/results/metric-aliases.ts";
+import { toStandardCheck } from "../../properties/results/check-aliases.ts";
 import { hasName } from "../../sim/parts/settings/setting.ts";
 import { didYouMean } from "../../sim/parts/text/nearest.ts";
 import { type Control, findChoice, formatValue } from "../engine/overrides/controls.ts";
@@ -26,15 +25,15 @@ export function readPresentation(
 ): Partial<Scenario> {
   const columns = [...listCheckNames(cases), ...[...namedColumns.keys()].filter(isColumnName)];
   const names = metrics?.oneOrMore("a list such as [longestOutage, lost]", limits.shownMetrics, 0);
-  for (const entry of names ?? [])
-    for (const each of entry.string("the name of a metric").split("|"))
-      checkName(entry, each, cases, columns);
-  const shown = names?.map((entry) => entry.string());
-  const ownLabels = labels?.entries("a mapping from metrics or checks to text").map((entry) => {
-    if (findBoundedMetric(entry.key) === undefined)
-      for (const each of entry.key.split("|")) checkName(entry, each, cases, columns);
-    return [entry.key, entry.line()];
-  });
+  const readNames = (entry: Entry, given: string): string => {
+    const standard = toStandardCheck(given);
+    for (const each of standard.split("|")) checkName(entry, each, cases, columns);
+    return standard;
+  };
+  const shown = names?.map((entry) => readNames(entry, entry.string("the name of a metric")));
+  const ownLabels = labels
+    ?.entries("a mapping from metrics or checks to text")
+    .map((entry) => [readNames(entry, entry.key), entry.line()]);
   const [main, contrast] =
     headline?.oneOrMore("one or two cases", 2).map((it) => findCase(it, it.line(), cases)) ?? [];
   const bounded = listBoundedMetrics(cases);
@@ -66,14 +65,10 @@ export function readPresentation(
 }
 
 const listBoundedMetrics = (cases: readonly Case[]): readonly string[] =>
-  cases.flatMap(({ expect }) =>
-    expect.flatMap(({ property }) => (property.metric ? toStandardMetric(property.metric) : [])),
-  );
+  cases.flatMap(({ expect }) => expect.flatMap(({ property }) => property.metric ?? []));
 
 const listCheckNames = (cases: readonly Case[]): readonly string[] =>
-  cases.flatMap(({ expect }) =>
-    expect.flatMap(({ property: { name } }) => [getCheckName(name), name]),
-  );
+  cases.flatMap(({ expect }) => expect.map(({ property }) => property.name));
 
 /** Accepts a metric, which may be that of a tenant or Region, and the other names. */
 function checkName(entry: Entry, name: string, cases: readonly Case[], others: readonly string[]) {
@@ -154,7 +149,8 @@ function readPart(
     ? [findCase(entry, owner, cases)]
     : subjects.map((each) => findCase(each, each.line(), cases));
   const checks = listCheckNames(cases);
-  const values = [...text.matchAll(placeholder)].map(([, name = "", qualifiers = ""]) => {
+  const values = [...text.matchAll(placeholder)].map(([, given = "", qualifiers = ""]) => {
+    const name = controls.some((it) => it.name === given) ? given : toStandardCheck(given);
     const { words, heading } = readQualifiers(qualifiers, cases);
     const own = heading ?? owner ?? subjects[0]?.line();
     const value = checks.includes(name) ? undefined : readValue(name, words, own, cases, controls);

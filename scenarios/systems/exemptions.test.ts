@@ -1,6 +1,5 @@
 import test from "ava";
 import { getSystemChecks } from "../../properties/contracts/system-checks.ts";
-import { getCheckName } from "../../properties/results/check-aliases.ts";
 import type { RunResult } from "../../properties/results/run-result.ts";
 import { clockJump } from "../../sim/faults/clock-jump.ts";
 import { lostUnsyncedWrites } from "../../sim/faults/lost-unsynced-writes.ts";
@@ -19,7 +18,7 @@ const listAlarms = ({ cases }: RunResult) =>
 function mayBeExcused({ caughtBy, reproduction }: InjectedBug): boolean {
   if (caughtBy.kind !== "invariant") return true;
   const { invariantExemptions = [] } = getSystemChecks(reproduction().cases[0]!.system);
-  const name = getCheckName(caughtBy.name);
+  const name = caughtBy.name;
   return invariantExemptions.some(({ invariants }) => invariants.includes(name));
 }
 

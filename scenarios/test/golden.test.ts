@@ -10,10 +10,9 @@ import test, { type ExecutionContext } from "ava";
 import { renderShortResult } from "../../cli/commands/run/sample-result.test-helper.ts";
 import { memoryIo } from "../../cli/memory-io.test-helper.ts";
 import { createPaint, renderParagraph } from "../../cli/terminal/terminal.ts";
-import { findMetricRecord } from "../../properties/metrics/metric-labels.ts";
 import { explainVerdict } from "../../properties/outcome/expectations.ts";
 import { describeOutcome, formatHeadline, toneSymbols } from "../../properties/outcome/outcome.ts";
-import { toReleasedMetric, toStandardMetric } from "../../properties/results/metric-aliases.ts";
+import { toStandardCheck } from "../../properties/results/check-aliases.ts";
 import type { CaseResult, RunResult } from "../../properties/results/run-result.ts";
 import { installedPackage } from "../../scripts/paths.js";
 import { runScenario } from "../engine/run.ts";
@@ -70,10 +69,9 @@ function runGolden(
   const unknown = seed === 1 ? listUnknownLeadNames(result) : [];
   if (unknown.length > 0) throw new Error(`unknown names in lead: ${unknown.join("; ")}`);
   const keys = result.cases.flatMap(({ measures }) => Object.keys(measures));
-  const unreleased = keys.filter((key) => toReleasedMetric(key) !== key);
-  if (unreleased.length > 0) throw new Error(`results have the new keys ${unreleased.join(", ")}`);
-  const unrenamed = keys.filter((key) => !findMetricRecord(key) && toStandardMetric(key) !== key);
-  if (unrenamed.length > 0) throw new Error(`no metric is declared for ${unrenamed.join(", ")}`);
+  const checks = result.cases.flatMap(({ properties }) => properties.map(({ name }) => name));
+  const old = [...keys, ...checks].filter((name) => toStandardCheck(name) !== name);
+  if (old.length > 0) throw new Error(`results have the old names ${old.join(", ")}`);
   if (seed === 1) requireShortTrueOutput(scenario, result);
   const cases = result.cases.flatMap((each, index) => {
     const { events, history, storage } = fingerprints[index]!.parts;

@@ -2,7 +2,6 @@
 
 import test from "ava";
 import { describeCap } from "../../properties/outcome/case-cells.ts";
-import { getMetrics } from "../../properties/results/metric-aliases.ts";
 import type { CaseResult } from "../../properties/results/run-result.ts";
 import { parseDuration } from "../../sim/parts/text/duration-text.ts";
 import cpVsAp from "../catalog/generated/cp-vs-ap.generated.ts";
@@ -21,7 +20,7 @@ type Values = Readonly<Record<string, string>>;
 type Claims = (values: Values, cases: readonly CaseResult[]) => Record<string, boolean>;
 
 const read = (result: CaseResult | undefined, metric: string) =>
-  getMetrics(result!)[metric]?.value ?? 0;
+  result!.measures[metric]?.value ?? 0;
 const toMillis = (text: string | undefined) => parseDuration(text!)! / 1_000;
 
 const topics: readonly (readonly [Scenario, Claims])[] = [

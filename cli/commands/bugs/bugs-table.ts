@@ -1,4 +1,3 @@
-import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import type { SearchCost } from "../../../scenarios/engine/bug-search/bug-report.ts";
 import { countText, lengthText } from "../../../sim/parts/text/number-text.ts";
 import { type Cell, type Paint, table } from "../../terminal/terminal.ts";
@@ -69,6 +68,7 @@ const listFailedChecks = ({
   alsoBroken,
   falseAlarms,
 }: NamedReport): readonly string[] => [
-  ...[caughtBy, ...alsoBroken].map(getCheckName),
-  ...falseAlarms.map((name) => `${getCheckName(name)} (fails without the bug!)`),
+  caughtBy,
+  ...alsoBroken,
+  ...falseAlarms.map((name) => `${name} (fails without the bug!)`),
 ];

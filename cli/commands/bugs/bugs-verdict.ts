@@ -1,6 +1,5 @@
 /** Derives a verdict on the checks themselves from a search for injected bugs. */
 
-import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import type { Verdict } from "../../../properties/results/verdict.ts";
 import type { BugReport } from "../../../scenarios/engine/bug-search/bug-report.ts";
 
@@ -34,7 +33,7 @@ export function describeBugsVerdict(
 ): string {
   const missed = canaries.find(({ caught }) => !caught);
   if (missed !== undefined) {
-    return `the canary ${missed.bug} was not caught by ${getCheckName(missed.caughtBy)}: the checks do not work.`;
+    return `the canary ${missed.bug} was not caught by ${missed.caughtBy}: the checks do not work.`;
   }
   const caught = reports.filter(({ reproduction }) => reproduction.seeds !== null).length;
   const alarm = reports.find(({ falseAlarms }) => falseAlarms.length > 0);

@@ -1,4 +1,3 @@
-import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import type { Verdict } from "../../../properties/results/verdict.ts";
 import { buildReproduction } from "../../../scenarios/engine/bug-search/injected-bug.ts";
 import { toPublicBugReport } from "../../../scenarios/engine/bug-search/released-report.ts";
@@ -198,7 +197,7 @@ function renderOutcome(
   if (quiet) return verdictLine;
   const canaryLines = canaries.map(
     ({ bug, caughtBy, caught }) =>
-      `canary: ${bug} is ${caught ? "caught" : "NOT caught"} by ${getCheckName(caughtBy)}\n`,
+      `canary: ${bug} is ${caught ? "caught" : "NOT caught"} by ${caughtBy}\n`,
   );
   const width = getOutputWidth({ columns: io.out.columns ?? defaultWidth });
   return `${renderBugsTable(reports, maxSeeds, paint, width)}${canaryLines.join("")}${verdictLine}`;

@@ -1,6 +1,5 @@
 import type { Scorecard } from "../../../properties/outcome/scorecard.ts";
 import { formatComparisonSetup } from "../../../properties/outcome/setup-line.ts";
-import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import type { TradeOff, TradeOffs } from "../../../properties/results/comparison-result.ts";
 import { groupRows } from "../../../reports/comparison/cap-groups.ts";
 import {
@@ -187,7 +186,7 @@ function listColumnNotes(system: TradeOff) {
       const { control, expectations, broken } = system[run];
       return [
         ...(control?.decides.includes("linearizable") ? [describeControl(control)] : []),
-        ...broken.map((check) => `violates one of its own guarantees: ${getCheckName(check)}`),
+        ...broken.map((check) => `violates one of its own guarantees: ${check}`),
         ...describeExpectations(expectations),
       ].map((text) => `${runs[run].subject.toLowerCase()}: ${text}`);
     }),

@@ -1,6 +1,5 @@
 import { Option } from "commander";
 import { describeUnchecked } from "../../../properties/outcome/unchecked-expectations.ts";
-import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import type { Verdict } from "../../../properties/results/verdict.ts";
 import type { Field } from "../../../reports/summary/layout.ts";
 import { type Exploration, explore } from "../../../scenarios/engine/model-checker/explore.ts";
@@ -227,15 +226,13 @@ function describeVerdict(
 ): string {
   if (broken !== undefined) {
     const { property, reason, steps } = broken;
-    return `${getCheckName(property)} is violated after ${countOf(steps.length, "step")}: ${reason}.`;
+    return `${property} is violated after ${countOf(steps.length, "step")}: ${reason}.`;
   }
   const noFailureText = `no check fails in any of ${countOf(states, "state")}`;
   if (stoppedBy !== undefined)
     return `${noFailureText}, but the search is incomplete: it reached the --${stoppedBy} limit.`;
   if (unchecked !== undefined) return `${noFailureText}, but ${unchecked}.`;
-  const skipped = group.deployment?.skippedInvariants
-    .map((name) => `, not ${getCheckName(name)}`)
-    .join("");
+  const skipped = group.deployment?.skippedInvariants.map((name) => `, not ${name}`).join("");
   const scope = skipped === undefined ? "" : ` Only linearizability was checked${skipped}.`;
   return `${noFailureText}, which are all the states within the bound.${scope}${describeUnchecked(expectations)}`;
 }

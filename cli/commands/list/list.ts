@@ -1,4 +1,3 @@
-import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import { resolveScenarioAlias } from "../../../scenarios/catalog/aliases.ts";
 import { coreScenarios } from "../../../scenarios/catalog/core-scenarios.ts";
 import { type Topic, topics } from "../../../scenarios/engine/topics.ts";
@@ -140,18 +139,8 @@ function renderDetails(io: Io, flags: Flags, scenario: ListedScenario): string {
   const paint = createPaint(io.out, io, flags.color);
   const { name, question, claims, cases, caseLabels, counterRuns: controlRuns, source } = scenario;
   const { controls = [] } = scenario;
-  // The name of a check may quote the released name of another case.
-  const withCaseLabels = (check: string) =>
-    check.replace(
-      /(?<=").*(?=")/,
-      (quoted) =>
-        caseLabels[cases.findIndex((each) => each.replace(/^.*?, /, "") === quoted)] ?? quoted,
-    );
   const expectedFailures = new Set(
-    controlRuns.map(
-      (each) =>
-        `${caseLabels[cases.indexOf(each.case)]}: ${withCaseLabels(getCheckName(each.property))}`,
-    ),
+    controlRuns.map((each) => `${caseLabels[cases.indexOf(each.case)]}: ${each.property}`),
   );
   const rows: readonly (readonly [string, string | readonly string[]])[] = [
     ["question", question],

@@ -1,6 +1,4 @@
 import { describeSearchEvidence } from "../../../properties/outcome/evidence.ts";
-import { getCheckName } from "../../../properties/results/check-aliases.ts";
-import { toStandardMetric } from "../../../properties/results/metric-aliases.ts";
 import { verdictSymbols } from "../../../reports/summary/layout.ts";
 import { countText } from "../../../sim/parts/text/number-text.ts";
 import { parseJobs } from "../../options/jobs.ts";
@@ -51,7 +49,6 @@ export async function runCampaign(
     // A shrunk scenario has neither --workload nor --check.
     flags: {
       ...flags,
-      metrics: flags.metrics?.map(toStandardMetric),
       shrink: flags.shrink !== false && flags.report && !flags.page && !input && !flags.check,
     },
   };
@@ -96,7 +93,7 @@ function renderCheckTable(rows: readonly TallyRow[], paint: Paint, width: number
         const verdict = rowVerdict(row);
         return [
           { text: row.case },
-          { text: getCheckName(row.property) },
+          { text: row.property },
           { text: row.expected },
           { text: countText(row.holds) },
           { text: countText(row.broken) },

@@ -3,10 +3,8 @@ import { describeRunEvidence } from "../../../properties/outcome/evidence.ts";
 import { describeCheckStatus, describeVerdict } from "../../../properties/outcome/expectations.ts";
 import { allowsCheckMark, describeCaseOutcome } from "../../../properties/outcome/outcome.ts";
 import { describeStanding } from "../../../properties/outcome/standing-text.ts";
-import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import { getCaseLabel, isAllowedFailure } from "../../../properties/results/lead.ts";
 import { listCaseChecks } from "../../../properties/results/limit-results.ts";
-import { getMetrics, toReleasedMetric } from "../../../properties/results/metric-aliases.ts";
 import type {
   CaseResult,
   PropertyResult,
@@ -61,7 +59,7 @@ function renderCase(run: RunResult, result: CaseResult, paint: Paint, width: num
     renderFields(fields, width - 2),
     table([head, ...rows], width - 2),
     ...(evidence ? [renderFields(describeRunEvidence(evidence), width - 2)] : []),
-    renderMetricTable(getMetrics(result), width - 2),
+    renderMetricTable(result.measures, width - 2),
   ];
   const heading = `${paint.bold(printable(name))}  ${paintOutcome(outcome.tone, outcome.label, paint)}`;
   return `${heading}${unexpected}\n${indented(blocks.join("\n"))}`;
@@ -71,7 +69,7 @@ function renderCase(run: RunResult, result: CaseResult, paint: Paint, width: num
 function renderMetricTable(metrics: CaseResult["measures"], width: number): string {
   const cells = Object.entries(metrics).map(([name, measure]) => [
     { text: name },
-    { text: valueText(toReleasedMetric(name), measure) },
+    { text: valueText(name, measure) },
   ]);
   // The width of one name and its value, each with two spaces of padding.
   const pairWidth = widestCell(cells, 0) + widestCell(cells, 1) + 4;
@@ -88,7 +86,7 @@ function checkRow(property: PropertyResult, canMark: boolean, paint: Paint): rea
   const { name, expected, checked } = property;
   const { symbol, text, color } = describeCheckStatus(property, canMark);
   return [
-    { text: getCheckName(name) },
+    { text: name },
     { text: isAllowedFailure(property) ? "either" : expected },
     {
       text: symbol === undefined ? text : `${verdictSymbols[symbol]} ${text}`,

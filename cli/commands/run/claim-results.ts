@@ -1,7 +1,6 @@
 /** Summarizes the runs of a scenario as evidence for the claims that it names. */
 
 import type { Measure } from "../../../properties/results/measure.ts";
-import { getMetrics, toReleasedMetric } from "../../../properties/results/metric-aliases.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
 import type { Verdict } from "../../../properties/results/verdict.ts";
 import { worstVerdict } from "../../../properties/results/verdict.ts";
@@ -57,7 +56,7 @@ export function collectClaimEvidence(
   const rows = tally.rows();
   const failing = results.find((result) => seedVerdict(result) !== "holds");
   const first = results[0]!;
-  const metricsBySeed = results.map(({ cases }) => (cases[0] ? getMetrics(cases[0]) : {}));
+  const metricsBySeed = results.map(({ cases }) => (cases[0] ? cases[0].measures : {}));
   return {
     scenario,
     expectedChecksVerdict: worstVerdict(
@@ -69,9 +68,7 @@ export function collectClaimEvidence(
       .filter(({ expected }) => expected === "broken")
       .map((row) => summarizeControlRun(row, findExpectedFailureReason(results, row))),
     listMetrics: (id) =>
-      (scenario.figures?.[id] ?? []).map((name) =>
-        summarizeMetric(toReleasedMetric(name), metricsBySeed),
-      ),
+      (scenario.figures?.[id] ?? []).map((name) => summarizeMetric(name, metricsBySeed)),
     replay: (failing ?? first).replay,
   };
 }

@@ -1,6 +1,4 @@
 import { measureText } from "../../../properties/metrics/measure-text.ts";
-import { getCheckName } from "../../../properties/results/check-aliases.ts";
-import { toStandardMetric } from "../../../properties/results/metric-aliases.ts";
 import { verdictSymbols } from "../../../reports/summary/layout.ts";
 import { countText, nameText } from "../../../sim/parts/text/number-text.ts";
 import { printable } from "../../terminal/printable.ts";
@@ -69,12 +67,12 @@ const formatMetrics = ({ figures: metrics, sentence }: ClaimResult): readonly st
  * "(2.05 s to 2.60 s)".
  */
 function formatMetric({ name, value, unit, low, high }: ClaimMetric): string {
-  if (value === null) return `${nameText(toStandardMetric(name))} not measured`;
+  if (value === null) return `${nameText(name)} not measured`;
   const spread =
     low === undefined || high === undefined || low === high
       ? ""
       : ` (${measureText({ value: low, unit })} to ${measureText({ value: high, unit })})`;
-  return `${nameText(toStandardMetric(name))} ${measureText({ value, unit })}${spread}`;
+  return `${nameText(name)} ${measureText({ value, unit })}${spread}`;
 }
 
 const formatControlRuns = ({ counterRuns }: ClaimResult): readonly string[] =>
@@ -88,7 +86,7 @@ function formatControlRun({ case: name, property, verdict, seeds }: ControlRun):
     holds: count === 1 ? "did not fail" : `did not fail on any of ${countText(count)} seeds`,
     unknown: "could not be checked",
   };
-  return `${name}: ${getCheckName(property)} ${textByVerdict[verdict]}`;
+  return `${name}: ${property} ${textByVerdict[verdict]}`;
 }
 
 /** Splits words that are wider than the column, after a hyphen if possible. */

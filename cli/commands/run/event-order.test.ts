@@ -2,7 +2,6 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
 import { readQuorateHistory } from "../../../properties/checks/history-files/quorate-history.ts";
-import { withStandardNames } from "../../../properties/results/metric-aliases.ts";
 import { createTestCli, type TestCli } from "../../commands.test-helper.ts";
 import { type FileRun, runFile } from "../../test/file-fuzzer/file-run.test-helper.ts";
 import { type Attempt, selectWorkload } from "../../test/file-fuzzer/recount.test-helper.ts";
@@ -77,10 +76,7 @@ test("check and export keep the order, and a history without it still replays [s
   const path = join(folder, "history.jsonl");
   const text = readFileSync(path, "utf8");
   const { attempts, measures } = run.cases[0]!;
-  t.is(
-    withStandardNames(measures).eventualReadYourWritesViolations?.value,
-    countStaleReads(attempts),
-  );
+  t.is(measures.eventualReadYourWritesViolations?.value, countStaleReads(attempts));
   // Both commands leave out reads that promise nothing.
   const reads = attempts.filter(({ kind, phase }) => kind === "get" && phase !== "audit").length;
   const checked = (await cli.type("check", path)).out;

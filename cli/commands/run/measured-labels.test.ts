@@ -3,7 +3,6 @@ import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { readQuorateHistory } from "../../../properties/checks/history-files/quorate-history.ts";
 import { formatOperation } from "../../../properties/outcome/operation-text.ts";
-import { withStandardNames } from "../../../properties/results/metric-aliases.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 
 function createFile(t: ExecutionContext, text: string) {
@@ -74,7 +73,7 @@ test("provisioned cost and utilization follow the table's capacity [slow]", asyn
     );
     const { out, err, code } = await run("--json", "--no-report");
     t.is(code, 0, err);
-    const metrics = withStandardNames<{ value: number }>(JSON.parse(out).cases[0].measures);
+    const metrics = JSON.parse(out).cases[0].measures;
     return (name: string) => metrics[name]?.value ?? Number.NaN;
   };
   // A WCU costs 650 µ$ per hour, and an RCU 130 µ$.

@@ -3,7 +3,7 @@
 import { createBriefScorecard } from "../../../properties/outcome/run-scorecard.ts";
 import { listAnswerNotes, summarizeAnswer } from "../../../properties/outcome/run-summary.ts";
 import { formatRunSetup } from "../../../properties/outcome/setup-line.ts";
-import { getMetrics } from "../../../properties/results/metric-aliases.ts";
+import { createNameResolver } from "../../../properties/results/check-aliases.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
 import { listRunNotes } from "../../../reports/summary/case-notes.ts";
 import { summarizeChecks } from "../../../reports/summary/check-summary.ts";
@@ -47,7 +47,9 @@ export function renderOverviewNotes(
 ): string {
   if (results.length === 0) return "";
   const cases = results.flatMap((each) => each.cases);
-  const missing = metrics?.filter((name) => !cases.some((each) => name in getMetrics(each)));
+  const missing = metrics
+    ?.map(createNameResolver(cases))
+    .filter((name) => !cases.some((each) => name in each.measures));
   return [
     ...formatRequestedMetrics({ cases }, missing).map((field) => field.join(": ")),
     ...(verbose || results.some((each) => each.verdict !== "holds")

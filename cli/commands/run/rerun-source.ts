@@ -1,7 +1,6 @@
 /** Decides which scenarios of an overview its page can run again. */
 
 import { hasTargets } from "../../../properties/results/capacity-result.ts";
-import { getMetrics } from "../../../properties/results/metric-aliases.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
 import { labLimits } from "../../../reports/browser/lab-protocol.ts";
 import { splitSystemSuffix } from "../../catalog/system-suffix.ts";
@@ -34,7 +33,7 @@ export function createRerunSource(
 function canRerun({ parameters, flags, prices, targets }: RunRequest, result: RunResult): boolean {
   const { scenario, seed: _, fileTables: __, mode, changes, ...others } = parameters;
   const names = result.controls?.map(({ name }) => name) ?? [];
-  const requests = result.cases.map((each) => getMetrics(each).requests?.value ?? 0);
+  const requests = result.cases.map((each) => each.measures.requests?.value ?? 0);
   return (
     names.length > 0 &&
     Object.keys(changes).every((name) => name === "bug" || names.includes(name)) &&

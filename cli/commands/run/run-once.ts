@@ -13,9 +13,9 @@ import {
 } from "../../../properties/outcome/outcome.ts";
 import type { Bills, CaseBill } from "../../../properties/results/bills.ts";
 import { hasTargets } from "../../../properties/results/capacity-result.ts";
+import { createNameResolver } from "../../../properties/results/check-aliases.ts";
 import { applyDisplayNames } from "../../../properties/results/display-names.ts";
 import { getCaseLabel } from "../../../properties/results/lead.ts";
-import { getMetrics, toReleasedMetric } from "../../../properties/results/metric-aliases.ts";
 import { metricRecords } from "../../../properties/results/metric-records/metric-records.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
 import { noPicture, renderOverviewPicture } from "../../../reports/overview/picture.ts";
@@ -325,10 +325,10 @@ export function formatRequestedMetrics(
   names: readonly string[] = [],
 ): readonly (readonly [name: string, value: string])[] {
   const { cases } = result;
-  return names.flatMap((name) => {
-    const matchingCases = cases.filter((each) => Object.hasOwn(getMetrics(each), name));
+  return names.map(createNameResolver(cases)).flatMap((name) => {
+    const matchingCases = cases.filter((each) => Object.hasOwn(each.measures, name));
     if (matchingCases.length === 0) {
-      const known = cases.flatMap((each) => Object.keys(getMetrics(each)));
+      const known = cases.flatMap((each) => Object.keys(each.measures));
       if (findMetricRecord(name)) return [[name, "not measured in this run"]];
       const nearestName = findNearestName(name, [...known, ...metricRecords.keys()]);
       return [[name, `no such metric${nearestName ? `; did you mean ${nearestName}?` : ""}`]];
@@ -337,7 +337,7 @@ export function formatRequestedMetrics(
     const hasDeadline = /availability/i.test(name);
     return matchingCases.map((each, index): readonly [string, string] => [
       index === 0 ? name : "",
-      `${valueText(toReleasedMetric(name), getMetrics(each)[name]!)}${hasDeadline ? ` ${getMetricLabel(name, undefined, [each])}` : ""}${cases.length === 1 ? "" : ` (${getCaseLabel(result, each)})`}`,
+      `${valueText(name, each.measures[name]!)}${hasDeadline ? ` ${getMetricLabel(name, undefined, [each])}` : ""}${cases.length === 1 ? "" : ` (${getCaseLabel(result, each)})`}`,
     ]);
   });
 }

@@ -3,7 +3,6 @@
 
 import { deserialize, serialize } from "node:v8";
 import type { Measures } from "../../../properties/results/measure.ts";
-import { withBothNames } from "../../../properties/results/metric-aliases.ts";
 
 /** Holds the length of the serialized metrics, which is 0 until they are published, and their bytes. */
 export type MetricsSlot = SharedArrayBuffer;
@@ -35,5 +34,5 @@ export function publishMetrics(slot: MetricsSlot, metrics: Measures): void {
 export async function readMetrics(slot: MetricsSlot): Promise<Measures> {
   await Atomics.waitAsync(getLengthCell(slot), 0, 0).value;
   const length = Atomics.load(getLengthCell(slot), 0);
-  return withBothNames(deserialize(Buffer.from(new Uint8Array(slot, lengthBytes, length))));
+  return deserialize(Buffer.from(new Uint8Array(slot, lengthBytes, length)));
 }

@@ -2,7 +2,6 @@
 
 import test from "ava";
 import { describeOutageCell } from "../../../properties/outcome/availability-cells.ts";
-import { getMetrics } from "../../../properties/results/metric-aliases.ts";
 import type { RunRecording } from "../../../properties/results/run-result.ts";
 import { renderLeadSection } from "../../../reports/lead/lead-section.ts";
 import type { Markup } from "../../../reports/text/escape.ts";
@@ -52,7 +51,7 @@ test("quorum-writes opens with a write that is acknowledged after two of three d
     t.deepEqual(sentences, [...new Set(sentences)]);
   }
   for (const each of result.cases) {
-    t.true(getMetrics(each).strongReadAttemptsServed!.value > 0);
+    t.true(each.measures.strongReadAttemptsServed!.value > 0);
     const { text, detail = "" } = describeOutageCell(each)!;
     // A figure can have a lower and an upper bound.
     const cell = `${text.replace(/^[\d.]+\sm?s to /, "")} ${detail}`;
@@ -82,10 +81,10 @@ test("gsi-lag has stale queries beside fresh reads, and lanes for the GSI's repl
   t.is(countLabels(lead.content), 2);
   t.regex(result.explanation!, /the median, with assumed delays/);
   for (const each of result.cases) {
-    t.true(getMetrics(each).staleQueries!.value > 0);
-    t.is(getMetrics(each).staleReads!.value, 0);
+    t.true(each.measures.staleQueries!.value > 0);
+    t.is(each.measures.staleReads!.value, 0);
   }
-  t.true(getMetrics(result.cases[0]!).indexLagP99!.value <= 100);
+  t.true(result.cases[0]!.measures.indexLagP99!.value <= 100);
   t.regex(result.subject!.clauses[0]!, /median, with assumed delays/);
   const lanes = listTexts(/class="side"[^>]*>(.*?)</g);
   t.deepEqual(

@@ -2,7 +2,6 @@
 
 import test, { type ExecutionContext } from "ava";
 import { getCaseLabel } from "../../../properties/results/lead.ts";
-import { getMetrics } from "../../../properties/results/metric-aliases.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
 import type { StudyPoint } from "../../../properties/results/study-result.ts";
 import { portScenario } from "../../../scenarios/comparison/port-scenario.ts";
@@ -90,7 +89,7 @@ test.serial("a chosen metric that did not occur is 0, unless the table lacks it"
   const file = "systems: [dynamodb]\nduration: 1s\nmetrics: [throttledShare, throttledByGsi]";
   const run = createTopicCli(t, { "a.yaml": file });
   const { cases } = JSON.parse(await run("run a.yaml --json"));
-  t.like(getMetrics(cases[0]), { throttledShare: { value: 0 }, throttledByGsi: undefined });
+  t.like(cases[0].measures, { throttledShare: { value: 0 }, throttledByGsi: undefined });
 });
 
 for (const [line, labels, outcome] of [

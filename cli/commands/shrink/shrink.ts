@@ -2,7 +2,7 @@ import { join, resolve } from "node:path";
 import type { Command } from "commander";
 import { logOrderIsLinearizable } from "../../../properties/checks/histories/log-order-is-linearizable.ts";
 import { describeUnchecked } from "../../../properties/outcome/unchecked-expectations.ts";
-import { getCheckName, isSameCheck } from "../../../properties/results/check-aliases.ts";
+import { resolveName } from "../../../properties/results/check-aliases.ts";
 import { quoteCheckLabel } from "../../../properties/results/lead.ts";
 import { prepare } from "../../../scenarios/engine/runner/prepare/prepare.ts";
 import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
@@ -160,7 +160,7 @@ async function shrinkRun(io: Io, unit: Task, flags: Flags): Promise<ExitCode> {
   const signal = watchInterruption(io);
   const file = await shrinkFirstPossible(io, unit, failures, signal);
   if (file === undefined) {
-    const names = [...new Set(failures.map(({ property }) => getCheckName(property)))];
+    const names = [...new Set(failures.map(({ property }) => property))];
     const reason = `cannot shrink ${names.join(", ")}: the check must still fail with a fixed list of requests, and a numeric expectation must not also fail without the faults.`;
     io.out.write(
       renderVerdict(
@@ -192,7 +192,10 @@ const selectFailures = (
 ): readonly Failure[] =>
   broken
     .filter((failure) => caseName === undefined || failure.case.endsWith(caseName))
-    .filter((failure) => property === undefined || isSameCheck(failure.property, property))
+    .filter(
+      (failure) =>
+        property === undefined || failure.property === resolveName(property, [failure.property]),
+    )
     .sort((one, other) => logOnlyRank(one) - logOnlyRank(other));
 
 const logOnlyRank = ({ property }: Failure): number =>
@@ -233,7 +236,7 @@ function reportNothingToShrink(
 ): ExitCode {
   if (broken.length > 0) {
     const failingChecks = broken
-      .map((failure) => `${getCheckName(failure.property)} (${failure.case})`)
+      .map((failure) => `${failure.property} (${failure.case})`)
       .join(", ");
     const filter = flags.property ?? flags.case;
     throw new UsageError(

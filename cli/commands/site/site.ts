@@ -1,6 +1,5 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import { listSiteFiles, renderSiteFiles } from "../../../reports/site/site-files.ts";
 import type { Site, SiteBug } from "../../../reports/site/site-model.ts";
 import { topics } from "../../../scenarios/engine/topics.ts";
@@ -158,7 +157,7 @@ async function loadSiteBugs(): Promise<readonly SiteBug[]> {
     system,
     name,
     statement,
-    caughtBy: getCheckName(caughtBy.name),
+    caughtBy: caughtBy.name,
   }));
 }
 

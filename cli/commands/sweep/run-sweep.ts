@@ -31,7 +31,7 @@ import {
 } from "./sweep-output.ts";
 import { renderSinglePage } from "./sweep-page.ts";
 import type { SweepRequest } from "./sweep-request.ts";
-import { collectStudy, createSweepLayout, warnAboutMissingMetrics } from "./sweep-study.ts";
+import { collectStudy, createSweepLayout, resolveMetrics } from "./sweep-study.ts";
 import { openLocalWorkers, type SweepWorkers } from "./sweep-workers.ts";
 import { createNewFailureRenderer, renderSweepResults } from "./terminal-output.ts";
 
@@ -113,7 +113,7 @@ async function sweepInto(
   };
   const { lines } = outcome;
   const study = collectStudy(plan, lines);
-  warnAboutMissingMetrics(io, study, flags.metrics);
+  const metrics = resolveMetrics(io, study, flags.metrics);
   const countsSeeds = request.inputs?.isCampaign && !plan.vary && !plan.baseline;
   const summary = summarizeSweep(plan, lines, study, countsSeeds ? "seed" : "run");
   const results = { head: createResultsHeader(plan, request.requested), lines };
@@ -130,7 +130,7 @@ async function sweepInto(
   if (printsDetails) {
     const [paint, width] = [createPaint(io.out, io, flags.color), getOutputWidth(io.out)];
     const parts = [
-      createSweepLayout(plan, study, summary.matrix, { ...flags, paint, width }),
+      createSweepLayout(plan, study, summary.matrix, { ...flags, metrics, paint, width }),
       formatter.describeFindings(report),
       { closing: renderResultPaths(io, request, report, timing) },
     ];

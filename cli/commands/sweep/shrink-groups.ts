@@ -1,5 +1,4 @@
 import { join } from "node:path";
-import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import { untilInterrupted } from "../../process/interruption.ts";
 import { canReplace } from "../../run-store/existing-files.ts";
 import { writeOutput } from "../../run-store/output-folder.ts";
@@ -43,7 +42,7 @@ export async function shrinkGroups(
     .slice(0, maxGroups)) {
     if (interruption.aborted) break;
     const { seed, at, faults, variant } = group.shortest;
-    io.showProgress?.(`shrinking ${getCheckName(group.property)} of seed ${seed}`);
+    io.showProgress?.(`shrinking ${group.property} of seed ${seed}`);
     const failure = { ...group, seed, at, ...(faults && { faults }) };
     const shrinking = workers.shrink({ scenario: group.scenario, variant, failure });
     const file = await untilInterrupted(shrinking, interruption);

@@ -4,7 +4,6 @@ import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "no
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import fc from "fast-check";
-import { toStandardMetric } from "../../../properties/results/metric-aliases.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
 import type { MeanEstimate, StudyPoint } from "../../../properties/results/study-result.ts";
 import { cliArguments } from "../../../scripts/node-arguments.ts";
@@ -107,11 +106,7 @@ function checkAgainstSingleRuns(
       const singles: RunResult[] = [];
       for (let seed = first; seed < first + count; seed += 1)
         singles.push(await project.json(`run a.yaml --seed ${seed} ${flags} --no-report`));
-      const measures = singles.map(({ cases }) =>
-        Object.fromEntries(
-          Object.entries(cases[0]!.measures).map(([name, each]) => [toStandardMetric(name), each]),
-        ),
-      );
+      const measures = singles.map(({ cases }) => cases[0]!.measures);
       t.is(point.runs, count);
       t.deepEqual(
         readColumn("seed"),

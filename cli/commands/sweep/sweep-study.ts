@@ -1,6 +1,7 @@
 /** Derives a sweep's study from its result lines, and prints it. */
 
 import type { FaultMatrix } from "../../../properties/fault-matrix/matrix-types.ts";
+import { resolveName } from "../../../properties/results/check-aliases.ts";
 import type { FormatReplay, Study } from "../../../properties/results/study-result.ts";
 import { StudyCollector } from "../../../properties/study/collector.ts";
 import { findNearestName } from "../../../sim/parts/text/nearest.ts";
@@ -60,11 +61,14 @@ export function createSweepLayout(
     : {};
 }
 
-export function warnAboutMissingMetrics(io: Io, study?: Study, names: readonly string[] = []) {
+/** Returns the names in `--metrics` as the study has them, and warns about those that it lacks. */
+export function resolveMetrics(io: Io, study?: Study, given?: readonly string[]) {
   const known = study?.points.flatMap(({ metrics }) => Object.keys(metrics)) ?? [];
-  for (const name of names.filter((each) => !known.includes(each))) {
+  const names = given?.map((name) => resolveName(name, known));
+  for (const name of names?.filter((each) => !known.includes(each)) ?? []) {
     const nearest = findNearestName(name, known);
     const hint = nearest === undefined ? "" : `: did you mean ${nearest}?`;
     io.err.write(`quorate: warning: no run measured ${printable(name + hint)}\n`);
   }
+  return names;
 }

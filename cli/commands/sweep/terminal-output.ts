@@ -1,7 +1,6 @@
 /** Formats the new failures, the failure groups and the verdict of a sweep for the terminal. */
 
 import { describeCaveats, describeSearchEvidence } from "../../../properties/outcome/evidence.ts";
-import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import { quoteCheckLabel } from "../../../properties/results/lead.ts";
 import type { Study } from "../../../properties/results/study-result.ts";
 import { type LabeledLine, verdictSymbols } from "../../../reports/summary/layout.ts";
@@ -158,7 +157,7 @@ function renderGroup(
   return [
     `\n${paint.verdict[verdict](`${verdictSymbols[verdict]} ${kind}`)} ${paint.bold(printable(`${scenario}: ${label ?? property}`))}${printable(caseSuffix)}\n`,
     // `shrink --property` takes the name.
-    label === undefined ? "" : `  check: ${printable(getCheckName(property))}\n`,
+    label === undefined ? "" : `  check: ${printable(property)}\n`,
     `  in ${countOf(runs, "run")}: ${seeds.length === 1 ? "seed" : "seeds"} ${seeds.join(", ")}${more}\n`,
     group.follows === undefined
       ? ""

@@ -3,7 +3,6 @@
 import { copyFileSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { listUnserved } from "../../../properties/outcome/unserved-text.ts";
-import { toStandardMetric } from "../../../properties/results/metric-aliases.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
 import type { StudyPoint } from "../../../properties/results/study-result.ts";
 import { parseScenario } from "../../../scenarios/scenario-file/scenario-file.ts";
@@ -185,7 +184,7 @@ async function* checkStudy({ file, seed, cases, rerun }: FileRun): Complaints {
   for (const { name, measures } of cases) {
     const metrics = points.find((point) => point.case === name)?.metrics ?? {};
     for (const [metric, measure] of Object.entries(measures)) {
-      const { p50: studied, lowerBounds } = metrics[toStandardMetric(metric)] ?? {};
+      const { p50: studied, lowerBounds } = metrics[metric] ?? {};
       const value = (lowerBounds && measure.lower) ?? measure.value;
       if (studied !== value) return yield `${metric}: ${studied} in the study, ${value} in run`;
     }

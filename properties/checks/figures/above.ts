@@ -2,7 +2,6 @@ import { defineMetricCheck, type MetricCheck } from "../../contracts/property.ts
 import { checkMetric, getBounds, withBounds } from "../../metrics/bounds.ts";
 import { measureText } from "../../metrics/measure-text.ts";
 import { getMetricLabel } from "../../metrics/metric-labels.ts";
-import { toReleasedMetric } from "../../results/metric-aliases.ts";
 import { findCaseMetric, reportMissingMetric } from "./figures.ts";
 
 /**
@@ -16,7 +15,7 @@ export const above = (
   source: string,
 ): MetricCheck =>
   defineMetricCheck({
-    name: `${toReleasedMetric(measure)} above ${toReleasedMetric(other)}`,
+    name: `${measure} above ${other}`,
     label: `${getMetricLabel(measure)} above ${getMetricLabel(other)}`,
     statement,
     source,

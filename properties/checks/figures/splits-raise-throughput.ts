@@ -1,5 +1,4 @@
 import { createUnknownFinding, defineMetricCheck } from "../../contracts/property.ts";
-import { toCheckId } from "../../results/check-aliases.ts";
 
 /**
  * The min ratio of the throughput after a split to the throughput of the single overloaded
@@ -12,7 +11,7 @@ const minImprovement = 1.3;
  * after them.
  */
 export const splitsRaiseThroughput = defineMetricCheck({
-  name: toCheckId("splits-raise-throughput"),
+  name: "splits-raise-throughput",
   label: "splits raise throughput",
   statement: "After a hot partition splits, more of the same workload is admitted.",
   source: "ATC '22, §4.4 (the split point follows the observed key distribution); claim H5",

@@ -4,13 +4,12 @@
  */
 
 import type { Finding, HistoryProperty } from "../../contracts/property.ts";
-import { toCheckId } from "../../results/check-aliases.ts";
 import { type LogOrderResult, logOrderIsLinearizable } from "./log-order-is-linearizable.ts";
 
 /** A valid log order proves that a linearization exists, so a search that finds none has a bug. */
 export const linearizabilityCheckersAgree: Omit<HistoryProperty, "judge"> = {
   kind: "history",
-  name: toCheckId("linearizability-checkers-agree"),
+  name: "linearizability-checkers-agree",
   label: "linearizability checkers agree",
   aspect: "other",
   violation: "the two linearizability checkers disagree",

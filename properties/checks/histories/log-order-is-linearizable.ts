@@ -2,7 +2,6 @@ import type { History } from "../../../sim/client/history.ts";
 import type { SimTime } from "../../../sim/kernel/time.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
 import { defineHistoryCheck, type Finding } from "../../contracts/property.ts";
-import { toCheckId } from "../../results/check-aliases.ts";
 import type { ItemOrder, LogOrderViolation } from "../log-order/item-order.ts";
 import { replayItemOrder } from "../log-order/log-replay.ts";
 import { buildItemOrders } from "../log-order/order-builder.ts";
@@ -16,7 +15,7 @@ import { describeOperation, requireStrongObservation } from "./linearizable.ts";
  * detect the problem.
  */
 export const logOrderIsLinearizable = defineHistoryCheck({
-  name: toCheckId("log-order-is-linearizable"),
+  name: "log-order-is-linearizable",
   label: "log order is linearizable",
   aspect: "consistency",
   violation: "not linearizable",

@@ -17,7 +17,6 @@ import {
 } from "../../history-analysis/session-reads.ts";
 import { checkQueries } from "../../history-analysis/staleness/stale-queries.ts";
 import { checkReads as checkStaleReads } from "../../history-analysis/staleness/stale-reads.ts";
-import { toCheckId } from "../../results/check-aliases.ts";
 
 const readDescriptions: Readonly<Record<ReadType, string>> = {
   strong: "A strongly consistent read",
@@ -31,7 +30,7 @@ const citation =
 /** Checks read-your-writes and monotonic reads (Terry et al., PDIS 1994) for one type of read. */
 export const neverBackInTime = (type: ReadType): HistoryCheck =>
   defineHistoryCheck({
-    name: toCheckId(`${type}-reads-are-monotonic`),
+    name: `${type}-reads-are-monotonic`,
     label: `${type} reads are monotonic`,
     aspect: "staleness",
     violation: type === "index" ? "index reads went back in time" : "reads went back in time",
@@ -57,7 +56,7 @@ export const causalReads = (type: ReadType): HistoryCheck =>
 
 /** Checks the other two session guarantees: monotonic writes and writes-follow-reads. */
 export const writesKeepSessionOrder = defineHistoryCheck({
-  name: toCheckId("writes-keep-session-order"),
+  name: "writes-keep-session-order",
   label: "writes keep session order",
   aspect: "consistency",
   violation: "writes out of order",

@@ -8,7 +8,6 @@ import { defineHistoryCheck, type HistoryCheck } from "../../contracts/property.
 import { requireObservedWrite } from "../../history-analysis/observed-writes.ts";
 import { getCollectionName, getOperationItem } from "../../history-analysis/possible-writes.ts";
 import { splitTransactions } from "../../history-analysis/single-item-operations.ts";
-import { toCheckId } from "../../results/check-aliases.ts";
 import { findLsiPageError, type LocalIndex } from "./lsi-page-errors.ts";
 import { type CollectionWrites, findPageError } from "./query-page-errors.ts";
 
@@ -23,7 +22,7 @@ import { type CollectionWrites, findPageError } from "./query-page-errors.ts";
  */
 export const queriesAgreeGivenIndexes = (localIndexes: readonly LocalIndex[]): HistoryCheck =>
   defineHistoryCheck({
-    name: toCheckId("queries-are-correct"),
+    name: "queries-are-correct",
     label: "queries are correct",
     aspect: "consistency",
     violation: "wrong query results",

@@ -14,7 +14,6 @@ import {
   isPossibleValue,
 } from "../../history-analysis/possible-writes.ts";
 import { splitTransactions } from "../../history-analysis/single-item-operations.ts";
-import { toCheckId } from "../../results/check-aliases.ts";
 
 /**
  * Checks all pages of a completed, strongly consistent scan together. Every item that existed
@@ -23,7 +22,7 @@ import { toCheckId } from "../../results/check-aliases.ts";
  * ignored.
  */
 export const scansAreComplete = defineHistoryCheck({
-  name: toCheckId("scans-are-complete"),
+  name: "scans-are-complete",
   label: "scans are complete",
   aspect: "consistency",
   violation: "wrong scan results",

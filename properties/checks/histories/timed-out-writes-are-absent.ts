@@ -1,7 +1,6 @@
 import { counted } from "../../../sim/parts/text/counted.ts";
 import { createUnknownFinding, defineHistoryCheck } from "../../contracts/property.ts";
 import { findFinalReads } from "../../history-analysis/final-values.ts";
-import { toCheckId } from "../../results/check-aliases.ts";
 
 /**
  * Checks the common but false assumption that a timed-out write has no effect. No database
@@ -12,7 +11,7 @@ export const timedOutWritesAreAbsent = defineHistoryCheck({
   // depends on how long the fault lasts.
   isNumeric: true,
   needsAudit: true,
-  name: toCheckId("timed-out-writes-are-absent"),
+  name: "timed-out-writes-are-absent",
   label: "timed-out writes are absent at the end",
   aspect: "other",
   violation: { noun: "timed-out write", predicate: "found by the final reads" },

@@ -9,7 +9,6 @@ import {
   type Finding,
 } from "../../contracts/property.ts";
 import { findFinalReads } from "../../history-analysis/final-values.ts";
-import { toCheckId } from "../../results/check-aliases.ts";
 
 /** The balances read by one transaction, or by the final reads. */
 interface Snapshot {
@@ -23,7 +22,7 @@ interface Snapshot {
  * was deposited. Reads of only some accounts are ignored.
  */
 export const totalBalanceIsConstant = defineHistoryCheck({
-  name: toCheckId("total-balance-is-constant"),
+  name: "total-balance-is-constant",
   label: "account balances add up",
   aspect: "consistency",
   violation: "account balances do not add up",

@@ -8,7 +8,6 @@ import {
   type Finding,
 } from "../../contracts/property.ts";
 import { findFinalReads } from "../../history-analysis/final-values.ts";
-import { toCheckId } from "../../results/check-aliases.ts";
 import { findOpeningBalance } from "./total-balance-is-constant.ts";
 
 /** An account's expected and actual final balance. */
@@ -30,7 +29,7 @@ interface Account {
  * taken from the final reads.
  */
 export const transfersApplyOnce = defineHistoryCheck({
-  name: toCheckId("transfers-apply-once"),
+  name: "transfers-apply-once",
   label: "transfers apply exactly once",
   aspect: "consistency",
   violation: "transfers not applied exactly once",

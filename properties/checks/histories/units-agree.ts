@@ -1,7 +1,6 @@
 import { counted } from "../../../sim/parts/text/counted.ts";
 import { createUnknownFinding, defineHistoryCheck } from "../../contracts/property.ts";
 import { computeExpectedUnits } from "../../history-analysis/expected-units.ts";
-import { toCheckId } from "../../results/check-aliases.ts";
 
 /**
  * Checks that the base table capacity reported in each response follows from the item sizes (claim
@@ -11,7 +10,7 @@ import { toCheckId } from "../../results/check-aliases.ts";
  * does not show their contents.
  */
 export const unitsAgree = defineHistoryCheck({
-  name: toCheckId("consumed-capacity-is-correct"),
+  name: "consumed-capacity-is-correct",
   label: "consumed capacity matches item sizes",
   aspect: "other",
   violation: "wrong consumed capacity",

@@ -4,7 +4,6 @@ import { type History, isPaged, isWeak, type Operation } from "../../../sim/clie
 import type { Finding, MetricCheck, MetricProperty } from "../../contracts/property.ts";
 import { requireObservedWrite } from "../../history-analysis/observed-writes.ts";
 import type { Measures } from "../../results/measure.ts";
-import { toStandardMetric, withStandardNames } from "../../results/metric-aliases.ts";
 import type { CheckDescription } from "../../results/verdict.ts";
 import { runMetricCheck } from "../metric-check.ts";
 
@@ -40,7 +39,7 @@ const staleShares = new Map<string, StaleShare>([
 
 /** Returns undefined unless the check is an upper limit on a stale share. */
 export const findStaleShare = ({ metric, upperLimit }: CheckDescription): StaleShare | undefined =>
-  upperLimit === undefined ? undefined : staleShares.get(toStandardMetric(metric ?? ""));
+  upperLimit === undefined ? undefined : staleShares.get(metric ?? "");
 
 /** Runs a check of metrics. A stale share is 0 if no read could have been stale, which meets no limit. */
 export function checkLimit(
@@ -50,8 +49,7 @@ export function checkLimit(
   const finding = runMetricCheck(limit, measures, others, facts);
   const share = findStaleShare(limit);
   // A stale read is evidence in itself, although it may have returned no item.
-  if (share === undefined || withStandardNames(measures)[toStandardMetric(limit.metric!)]?.value)
-    return finding;
+  if (share === undefined || measures[limit.metric!]?.value) return finding;
   return requireObservedWrite(finding, operations, operations.filter(share.counts), share.noun);
 }
 

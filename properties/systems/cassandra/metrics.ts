@@ -12,7 +12,6 @@ import type { World } from "../../contracts/property.ts";
 import type { Recorder } from "../../contracts/system-checks.ts";
 import { KeyCount } from "../../recorders/key-count.ts";
 import type { Measure, Measures } from "../../results/measure.ts";
-import { withReleasedNames } from "../../results/metric-aliases.ts";
 import { countDivergent } from "./copies.ts";
 import { getTracker } from "./tracking/cluster-tracker.ts";
 
@@ -67,7 +66,7 @@ export function recordCassandra(): Recorder {
     },
     measures({ history, marks }) {
       const countMark = (mark: string): Measure => ({ value: marks.get(mark) ?? 0, unit: "count" });
-      return withReleasedNames({
+      return {
         divergentKeysPeak: { value: divergent, unit: "count" },
         hintsStored: countMark("hint-kept"),
         hintsDropped: { value: countMark("hint-dropped").value + lostHints, unit: "count" },
@@ -77,7 +76,7 @@ export function recordCassandra(): Recorder {
           ? {}
           : { keysMissingOnMajority: { value: mostlyMissing, unit: "share" } }),
         ...measureQueryFanOut(history, marks.get("index-asked") ?? 0),
-      });
+      };
     },
   };
 }

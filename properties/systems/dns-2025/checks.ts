@@ -9,7 +9,6 @@ import type { Highlight, RoleStatus, SystemChecks } from "../../contracts/system
 import { computeCapacityMetrics } from "../../metrics/capacity-metrics.ts";
 import type { Measure, Measures } from "../../results/measure.ts";
 import { messageGroups } from "../../results/message-groups.ts";
-import { withReleasedKeys, withReleasedNames } from "../../results/metric-aliases.ts";
 import {
   buildDnsTimeline,
   type DnsTimeline,
@@ -104,7 +103,7 @@ export const dns2025Checks: SystemChecks = {
     },
   },
   recorders: () => [
-    withReleasedKeys({ measures: computeCapacityMetrics, isOfHistory: true }),
-    { measures: ({ world }) => withReleasedNames(computeDnsMetrics(world)) },
+    { measures: computeCapacityMetrics, isOfHistory: true },
+    { measures: ({ world }) => computeDnsMetrics(world) },
   ],
 };

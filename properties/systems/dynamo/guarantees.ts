@@ -8,7 +8,6 @@ import { noStaleGets } from "../../checks/histories/no-stale-reads.ts";
 import { recoversAfterHealing } from "../../checks/histories/recovers-after-healing.ts";
 import { type Guarantee, getHealingTime } from "../../contracts/guarantee.ts";
 import { defineHistoryCheck } from "../../contracts/property.ts";
-import { toCheckId } from "../../results/check-aliases.ts";
 import {
   explainDivergence,
   explainLoss,
@@ -68,7 +67,7 @@ export const dynamoGuarantees: readonly Guarantee[] = [
     scope:
       "Holds if R + W > N on an unchanged ring, with strict quorums or no unreachable machine. Each lost disk reduces W by one.",
     exemption: explainStaleReads,
-    covers: ["no-stale-reads", toCheckId("set-removals-survive")],
+    covers: ["no-stale-reads", "set-removals-survive"],
   },
   {
     kind: "convergence",

@@ -7,7 +7,6 @@ import type { World } from "../../contracts/property.ts";
 import type { Recorder } from "../../contracts/system-checks.ts";
 import { KeyCount } from "../../recorders/key-count.ts";
 import type { Measure, Measures } from "../../results/measure.ts";
-import { withReleasedNames } from "../../results/metric-aliases.ts";
 import { describeVersions } from "./copies.ts";
 import { findCartAdditions } from "./histories/set-additions-survive.ts";
 
@@ -40,7 +39,7 @@ export function recordDynamo(): Recorder {
         : {},
     measures({ history, marks }) {
       const countMark = (mark: string): Measure => ({ value: marks.get(mark) ?? 0, unit: "count" });
-      return withReleasedNames({
+      return {
         divergentKeysPeak: { value: divergent, unit: "count" },
         siblingReads: { value: countSiblingReads(history), unit: "count" },
         ...measureMaxSiblings(history),
@@ -48,7 +47,7 @@ export function recordDynamo(): Recorder {
         hintedHandoffs: countMark("hand-off"),
         readRepairs: countMark("read-repair"),
         ...measureAdditions(history),
-      });
+      };
     },
   };
 }

@@ -12,7 +12,6 @@ import { streamConsumer } from "../../../sim/systems/dynamodb/streams/consumer/c
 import { indexTable, isGlobal } from "../../../sim/systems/dynamodb/tables.ts";
 import type { RunConditions } from "../../contracts/guarantee.ts";
 import { defineFinalCheck, type FinalCheck, type World } from "../../contracts/property.ts";
-import { toCheckId } from "../../results/check-aliases.ts";
 import { getLongestConsumerPause } from "./consumer-guarantees.ts";
 import { listReplicationGroups, type ReplicaView } from "./groups/replication-groups.ts";
 import { listUnprocessedRecords } from "./recorders/stream-backlog.ts";
@@ -139,7 +138,7 @@ export function measureBacklog(world: World): number {
 /** Detects endless repairs. A convergence check can miss them: replicas agree between rounds. */
 export const splitsAndRepairsFinish = (run?: RunConditions): FinalCheck =>
   defineFinalCheck({
-    name: toCheckId("splits-and-repairs-finish"),
+    name: "splits-and-repairs-finish",
     label: "splits and repairs end",
     aspect: "availability",
     violation: "splits or repairs never ended",

@@ -35,7 +35,6 @@ import {
 import type { World } from "../../contracts/property.ts";
 import type { Headline, Recorder, SystemChecks } from "../../contracts/system-checks.ts";
 import type { Measures } from "../../results/measure.ts";
-import { withReleasedKeys, withStandardNames } from "../../results/metric-aliases.ts";
 import type { TableFeature } from "../../results/metric-records/metric-scope.ts";
 import { measureBacklog } from "./background-work.ts";
 import { meter } from "./billing/meter.ts";
@@ -78,9 +77,7 @@ import * as pictures from "./visualization.ts";
 export const headline: Headline = {
   marks: { "split-applied": "split" },
   sentence: (metrics) =>
-    [describeTransactions, describeBatches].flatMap((describe) =>
-      describe(withStandardNames(metrics)),
-    ),
+    [describeTransactions, describeBatches].flatMap((describe) => describe(metrics)),
 };
 
 /**
@@ -223,20 +220,19 @@ export const dynamodbChecks: SystemChecks = withEstimatedDeadlines({
     backPressure: ["gsiMinQueueSize", "gsiQueueDuration"],
   },
   readCommits,
-  recorders: (loadEnds, permanent) =>
-    [
-      { measures: computeDynamodbMetrics, isOfHistory: true as const },
-      createPathRecorder(recordPath(loadEnds)),
-      recordGroupMetrics(permanent),
-      recordBulkBytes(loadEnds),
-      recordStreams(permanent),
-      recordReplication(loadEnds, permanent),
-      recordRollbacks(),
-      recordSingleLeader(),
-      recordTableChanges(),
-      recordProvisionedCost(loadEnds),
-      recordThrottling(loadEnds),
-    ].map(withReleasedKeys),
+  recorders: (loadEnds, permanent) => [
+    { measures: computeDynamodbMetrics, isOfHistory: true as const },
+    createPathRecorder(recordPath(loadEnds)),
+    recordGroupMetrics(permanent),
+    recordBulkBytes(loadEnds),
+    recordStreams(permanent),
+    recordReplication(loadEnds, permanent),
+    recordRollbacks(),
+    recordSingleLeader(),
+    recordTableChanges(),
+    recordProvisionedCost(loadEnds),
+    recordThrottling(loadEnds),
+  ],
   drawn(loadEnds) {
     const tokens = watchTokens(loadEnds);
     return [tokens, watchDemand(loadEnds, tokens.history, tokens.findBusiestKey), watchConsumers()];

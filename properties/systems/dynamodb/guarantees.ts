@@ -16,7 +16,6 @@ import { recoversAfterHealing } from "../../checks/histories/recovers-after-heal
 import { scansAreComplete } from "../../checks/histories/scans-are-complete.ts";
 import { transactionsSerializable } from "../../checks/histories/transactions-serializable.ts";
 import type { Guarantee, RunConditions } from "../../contracts/guarantee.ts";
-import { toCheckId } from "../../results/check-aliases.ts";
 import {
   getConvergenceDueTime,
   getTransactionDueTime,
@@ -124,7 +123,7 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     isRelevant: hasRequest("transact-write", "transact-get"),
     exemption: anyOf(strongReadExemption, unsafeReadTimestamps),
     caveat: weakWrites,
-    covers: [toCheckId("total-balance-is-constant")],
+    covers: ["total-balance-is-constant"],
   },
   {
     kind: "consistency",

@@ -5,7 +5,6 @@ import { storageServer } from "../../../sim/systems/metadata-2015/storage-server
 import type { Highlight, RoleStatus, SystemChecks } from "../../contracts/system-checks.ts";
 import { computeCapacityMetrics } from "../../metrics/capacity-metrics.ts";
 import { messageGroups } from "../../results/message-groups.ts";
-import { withReleasedKeys } from "../../results/metric-aliases.ts";
 
 /** Only one in this many servers gets a timeline row. */
 const serversPerRow = 10;
@@ -52,5 +51,5 @@ export const metadata2015Checks: SystemChecks = {
   status,
   messageGroup,
   highlights,
-  recorders: () => [withReleasedKeys({ measures: computeCapacityMetrics, isOfHistory: true })],
+  recorders: () => [{ measures: computeCapacityMetrics, isOfHistory: true }],
 };

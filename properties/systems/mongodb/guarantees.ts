@@ -23,7 +23,6 @@ import { type Guarantee, getHealingTime, type RunConditions } from "../../contra
 import type { World } from "../../contracts/property.ts";
 import { onRewrittenHistory } from "../../history-analysis/history-rewrite.ts";
 import { splitTransactions } from "../../history-analysis/single-item-operations.ts";
-import { toCheckId } from "../../results/check-aliases.ts";
 import { groupReplicaSets, locateDocuments } from "./copies.ts";
 import { mongodbMembersConverge } from "./finals/mongodb-members-converge.ts";
 import { trackOplogs } from "./oplog-tree.ts";
@@ -80,7 +79,7 @@ export const mongodbGuarantees: readonly Guarantee[] = [
     scope: majorityScope,
     exemption: exemptEachItem(explainLoss),
     caveat: explainWeakWrites,
-    covers: [toCheckId("transfers-apply-once"), "no-lost-updates"],
+    covers: ["transfers-apply-once", "no-lost-updates"],
   },
   {
     kind: "consistency",

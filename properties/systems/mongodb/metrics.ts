@@ -7,7 +7,6 @@ import { member } from "../../../sim/systems/mongodb/member.ts";
 import type { Recorder } from "../../contracts/system-checks.ts";
 import { createRollbackLedger, hasSkipped } from "../../metrics/rollback-ledger.ts";
 import type { Measure, Measures } from "../../results/measure.ts";
-import { withReleasedNames } from "../../results/metric-aliases.ts";
 import { readAcknowledged, responseKinds } from "./acknowledged.ts";
 import { findPrimaries } from "./copies.ts";
 import {
@@ -62,12 +61,12 @@ export function recordMongodb(): Recorder {
     measures({ history, marks }) {
       const toCount = (value: number): Measure => ({ value, unit: "count" });
       const rollbacks = ledger.count(history);
-      return withReleasedNames({
+      return {
         elections: toCount(marks.get("election-won") ?? 0),
         rolledBack: toCount(rollbacks.entries),
         acknowledgedRolledBack: toCount(rollbacks.acknowledged),
         ...measureShardQueries(history, marks.get("shard-queried") ?? 0),
-      });
+      };
     },
   };
 }

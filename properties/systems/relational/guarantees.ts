@@ -25,7 +25,6 @@ import {
 import type { World } from "../../contracts/property.ts";
 import type { Timing } from "../../contracts/timing.ts";
 import { onRewrittenHistory } from "../../history-analysis/history-rewrite.ts";
-import { toCheckId } from "../../results/check-aliases.ts";
 import { relationalIndexesMatchTables } from "./finals/relational-indexes-match-tables.ts";
 import { relationalServersConverge } from "./finals/relational-servers-converge.ts";
 import { relationalTransactionsEnd } from "./finals/relational-transactions-end.ts";
@@ -100,11 +99,7 @@ export const relationalGuarantees: readonly Guarantee[] = [
     scope: `Applies to reads on the primary, with fencing and a clock error below 5% of leaderLockTtl. It covers ${commitScope}.`,
     exemption: (run) => explainJobs(run) ?? explainLostCommits(run) ?? explainStaleReads(run),
     caveat: (run) => explainWeakCommits(run) ?? explainUnsafeReads(run),
-    covers: [
-      toCheckId("strong-reads-are-monotonic"),
-      toCheckId("queries-are-correct"),
-      toCheckId("scans-are-complete"),
-    ],
+    covers: ["strong-reads-are-monotonic", "queries-are-correct", "scans-are-complete"],
   },
   {
     kind: "isolation",

@@ -5,7 +5,6 @@ import type { PermanentFaults } from "../../contracts/guarantee.ts";
 import type { Recorder } from "../../contracts/system-checks.ts";
 import { createRollbackLedger, hasSkipped } from "../../metrics/rollback-ledger.ts";
 import type { Measure } from "../../results/measure.ts";
-import { withReleasedNames } from "../../results/metric-aliases.ts";
 import { readAcknowledged } from "./acknowledged.ts";
 import { findFinalPrimary } from "./final-state.ts";
 import { trackLockWaits } from "./lock-waits.ts";
@@ -52,11 +51,10 @@ export function recordRelational(permanent?: PermanentFaults): Recorder {
       const rollbacks = ledger.count(history);
       const toCount = (value: number): Measure => ({ value, unit: "count" });
       const countMark = (mark: string): Measure => toCount(marks.get(mark) ?? 0);
-      return withReleasedNames({
+      return {
         promotions: countMark("promoted"),
         commitsRolledBack: toCount(rollbacks.entries),
-        // The key that `acknowledgedRolledBack` has in the results of this system.
-        acknowledgedThrownAway: toCount(rollbacks.acknowledged),
+        acknowledgedRolledBack: toCount(rollbacks.acknowledged),
         lockWaits: countMark("lock-waited-for"),
         deadlocks: countMark("deadlock"),
         lockTimeouts: countMark("lock-time-out"),
@@ -65,7 +63,7 @@ export function recordRelational(permanent?: PermanentFaults): Recorder {
         ...(marks.has("job-done") ? { rowsDeletedByJobs: countMark("row-deleted-by-job") } : {}),
         ...measureIndexLookups(marks),
         ...lockWaits.found.measure("lockWait", { P50: 0.5 }),
-      });
+      };
     },
   };
 }

@@ -9,10 +9,9 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { cut } from "../../../sim/faults/cut.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
-import { breaks, holds, reached } from "../../engine/scenario.ts";
+import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { cassandraAt, judgedAsLinearizable } from "../../systems/cassandra.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
-import { catalogScenario } from "../catalog-scenario.ts";
 import { threeZones } from "../three-zones.ts";
 
 /**
@@ -30,7 +29,7 @@ const minorityRejectsWrites = within(
  * A network partition isolates zone a, which holds one of each key's three replicas. The scenario
  * demonstrates claim F4 of `claims.ts`.
  */
-export default catalogScenario({
+export default scenario({
   name: "cassandra-network-partition",
   topic: "consistency",
   question:

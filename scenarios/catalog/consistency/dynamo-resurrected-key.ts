@@ -5,10 +5,9 @@ import { scriptedWorkload } from "../../../sim/client/workload/scripted-workload
 import { cut } from "../../../sim/faults/cut.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
-import { breaks, holds, reached } from "../../engine/scenario.ts";
+import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamo } from "../../systems/dynamo.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
-import { catalogScenario } from "../catalog-scenario.ts";
 import { threeZones } from "../three-zones.ts";
 
 /** Client indexes. The writer is in zone a and the remover is in zone b. */
@@ -38,7 +37,7 @@ const requests = Array.from({ length: 20 }, (_, index): readonly ScriptedRequest
  * A delete is an ordinary version that supersedes only the versions its client has seen. A value
  * written on the other side of the network partition survives it.
  */
-export default catalogScenario({
+export default scenario({
   name: "dynamo-resurrected-key",
   topic: "consistency",
   question:

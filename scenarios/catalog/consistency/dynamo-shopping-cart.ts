@@ -5,10 +5,9 @@ import { scriptedWorkload } from "../../../sim/client/workload/scripted-workload
 import { cut } from "../../../sim/faults/cut.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
-import { breaks, holds } from "../../engine/scenario.ts";
+import { breaks, holds, scenario } from "../../engine/scenario.ts";
 import { dynamo } from "../../systems/dynamo.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
-import { catalogScenario } from "../catalog-scenario.ts";
 import { threeZones } from "../three-zones.ts";
 
 /** Client indexes. The phone is in zone a and the laptop is in zone b. */
@@ -40,7 +39,7 @@ const createShoppingWorkload = (condition: WriteRequirement | undefined) =>
     }).flat(),
   );
 
-export default catalogScenario({
+export default scenario({
   name: "dynamo-shopping-cart",
   topic: "consistency",
   question: "What happens when two devices update a shopping cart during a network partition?",

@@ -10,9 +10,8 @@ import { cut } from "../../../sim/faults/cut.ts";
 import { type Duration, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/replication/region.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
-import { breaks, holds, reached } from "../../engine/scenario.ts";
+import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dynamo } from "../../systems/dynamo.ts";
-import { catalogScenario } from "../catalog-scenario.ts";
 
 /** All clients share one set. Its three replicas are all in zone b. */
 const key = "set";
@@ -66,7 +65,7 @@ const expectLostShare = (atLeast: number, atMost: number, published: string) =>
  * after recovery everything else is lost: the three quarters added earlier, and three fifths of the
  * additions during the partition. That totals 90%.
  */
-export default catalogScenario({
+export default scenario({
   name: "last-write-wins-in-riak",
   topic: "consistency",
   question: "How many writes does last-write-wins lose when five clients add to the same set?",

@@ -5,9 +5,8 @@ import { closedLoop, openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import type { Options } from "../../../sim/systems/relational/system.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
-import { holds, reached } from "../../engine/scenario.ts";
+import { holds, reached, scenario } from "../../engine/scenario.ts";
 import { relational } from "../../systems/relational.ts";
-import { catalogScenario } from "../catalog-scenario.ts";
 import { threeZones } from "../three-zones.ts";
 
 const source = "PostgreSQL manual, hot standby, handling query conflicts";
@@ -30,7 +29,7 @@ const expectCanceled = (
 
 const shortDelayCase = "replay delayed up to 1 s";
 
-export default catalogScenario({
+export default scenario({
   name: "standby-query-conflicts",
   topic: "consistency",
   question:

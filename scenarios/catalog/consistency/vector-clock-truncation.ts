@@ -3,9 +3,8 @@ import type { ScriptedRequest } from "../../../sim/client/request-log/written-lo
 import { scriptedWorkload } from "../../../sim/client/workload/scripted-workload.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
-import { breaks, holds } from "../../engine/scenario.ts";
+import { breaks, holds, scenario } from "../../engine/scenario.ts";
 import { dynamo } from "../../systems/dynamo.ts";
-import { catalogScenario } from "../catalog-scenario.ts";
 import { threeZones } from "../three-zones.ts";
 
 /**
@@ -32,7 +31,7 @@ const oneVersion = within(
  * from the previous one. Dynamo reaches its limit of ten entries when many fallback nodes are
  * involved. This scenario lowers the limit.
  */
-export default catalogScenario({
+export default scenario({
   name: "vector-clock-truncation",
   topic: "consistency",
   question: "Does vector clock truncation in Dynamo cause false conflicts?",

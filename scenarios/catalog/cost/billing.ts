@@ -4,10 +4,9 @@ import { unitsAgree } from "../../../properties/checks/histories/units-agree.ts"
 import { recorded } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
-import { breaks, holds } from "../../engine/scenario.ts";
+import { breaks, holds, scenario } from "../../engine/scenario.ts";
 import { readRequestLog } from "../../inputs/request-log/read-log.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
-import { catalogScenario } from "../catalog-scenario.ts";
 import { threeZones } from "../three-zones.ts";
 
 const source = "developer guide, read and write operations; prices of us-east-1, 2026";
@@ -78,7 +77,7 @@ const provisionedIsCheaper = within(
  * Uses recorded requests so that traffic scales exactly, and a single replication group so that no
  * other units are charged.
  */
-export default catalogScenario({
+export default scenario({
   name: "billing",
   topic: "cost",
   question:

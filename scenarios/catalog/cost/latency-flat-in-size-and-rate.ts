@@ -7,9 +7,8 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { type Duration, seconds } from "../../../sim/kernel/time.ts";
 import { countText } from "../../../sim/parts/text/number-text.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
-import { breaks, type Case, holds } from "../../engine/scenario.ts";
+import { breaks, type Case, holds, scenario } from "../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
-import { catalogScenario } from "../catalog-scenario.ts";
 import { threeZones } from "../three-zones.ts";
 
 const source = "ATC '22, §7, figures 5 and 6";
@@ -124,7 +123,7 @@ const largeAndBusy = { partitions: 100, gigabytes: 800, perSecond: 4_000, durati
  * of their 24 cores, and the twelve storage nodes spend 20 to 50 µs per request. The time to read a
  * page from disk does not depend on the table size.
  */
-export default catalogScenario({
+export default scenario({
   name: "latency-flat-in-size-and-rate",
   topic: "cost",
   question: "Does DynamoDB latency depend on table size or request rate?",

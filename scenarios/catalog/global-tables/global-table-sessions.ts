@@ -17,9 +17,8 @@ import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
 import { createMultiRegionTopology } from "../../../sim/parts/replication/region.ts";
 import { crossRegionTimeouts } from "../../../sim/systems/dynamodb/global-tables/strong-tables.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
-import { breaks, holds, type Tenant } from "../../engine/scenario.ts";
+import { breaks, holds, scenario, type Tenant } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
-import { catalogScenario } from "../catalog-scenario.ts";
 
 const regions = {
   us: ["us-a", "us-b", "us-c"],
@@ -70,7 +69,7 @@ const laggingClocks = regions.eu.map((zone) =>
   }),
 );
 
-export default catalogScenario({
+export default scenario({
   name: "global-table-sessions",
   topic: "regions",
   question:

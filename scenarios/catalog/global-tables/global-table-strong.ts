@@ -14,9 +14,8 @@ import {
 import { crossRegionTimeouts } from "../../../sim/systems/dynamodb/global-tables/strong-tables.ts";
 import type { StrongSpec } from "../../../sim/systems/dynamodb/tables.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
-import { holds, reached, type Tenant } from "../../engine/scenario.ts";
+import { holds, reached, scenario, type Tenant } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
-import { catalogScenario } from "../catalog-scenario.ts";
 
 const regions = {
   us: ["us-a", "us-b", "us-c"],
@@ -63,7 +62,7 @@ const regionOutage = regions.us.map((zone) =>
 
 const unpublished = "assumption: AWS publishes no numbers";
 
-export default catalogScenario({
+export default scenario({
   name: "global-table-strong",
   topic: "regions",
   question:

@@ -10,9 +10,8 @@ import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { createMultiRegionTopology } from "../../../sim/parts/replication/region.ts";
 import type { FleetBug } from "../../../sim/systems/dynamodb/bugs.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
-import { breaks, holds, reached, type Tenant } from "../../engine/scenario.ts";
+import { breaks, holds, reached, scenario, type Tenant } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
-import { catalogScenario } from "../catalog-scenario.ts";
 
 const regions = { us: ["us-a", "us-b", "us-c"], eu: ["eu-a", "eu-b", "eu-c"] } as const;
 
@@ -56,7 +55,7 @@ const replicatesWithinOneSecond = (destination: string) =>
   );
 
 /** Two Regions go through a temporary network partition, a replicator crash and a leader crash. */
-export default catalogScenario({
+export default scenario({
   name: "global-table",
   topic: "regions",
   question: "Does a global table converge when two Regions write the same items concurrently?",

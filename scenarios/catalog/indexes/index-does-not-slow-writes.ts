@@ -6,9 +6,8 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import type { Config } from "../../../sim/systems/dynamodb/config.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
-import { breaks, holds } from "../../engine/scenario.ts";
+import { breaks, holds, scenario } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
-import { catalogScenario } from "../catalog-scenario.ts";
 import { threeZones } from "../three-zones.ts";
 
 const indexNames = ["by-customer", "by-product", "by-shop", "by-courier", "by-month"] as const;
@@ -57,7 +56,7 @@ const latencyIncreases = timesThatOf(
   source,
 );
 
-export default catalogScenario({
+export default scenario({
   name: "index-does-not-slow-writes",
   topic: "indexes",
   question: "Do GSIs increase write latency?",

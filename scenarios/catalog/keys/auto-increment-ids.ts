@@ -11,9 +11,8 @@ import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/replication/region.ts";
 import { findInitialLeaderNode } from "../../../sim/systems/dynamodb/leading-node.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
-import { breaks, holds, reached } from "../../engine/scenario.ts";
+import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
-import { catalogScenario } from "../catalog-scenario.ts";
 
 const source = "claim W6; developer guide, choosing a partition key";
 
@@ -99,7 +98,7 @@ const counterLeaderCrash = [
   crash({ machine: leaderOfTheCounter, from: seconds(1), until: seconds(4) }),
 ];
 
-export default catalogScenario({
+export default scenario({
   name: "auto-increment-ids",
   topic: "keys",
   question: "How do auto-increment IDs compare with UUIDs for insert throughput and availability?",

@@ -5,10 +5,9 @@ import type { Mix } from "../../../sim/client/workload/mix.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
-import { breaks, holds } from "../../engine/scenario.ts";
+import { breaks, holds, scenario } from "../../engine/scenario.ts";
 import { dynamo } from "../../systems/dynamo.ts";
 import { fleet } from "../../systems/dynamodb.ts";
-import { catalogScenario } from "../catalog-scenario.ts";
 import { threeZones } from "../three-zones.ts";
 
 const createWorkload = (mix: Partial<Mix>) =>
@@ -37,7 +36,7 @@ const served = (
 
 const onlyPutsServed = served({ atMost: 0.35 }, "SOSP '07, §2.3: a fifth are plain puts");
 
-export default catalogScenario({
+export default scenario({
   name: "dynamo-key-value-api",
   topic: "keys",
   question: "Which operations does DynamoDB support that the original Dynamo does not?",

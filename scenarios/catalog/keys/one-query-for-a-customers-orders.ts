@@ -12,9 +12,8 @@ import {
 import { type Load, openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
-import { breaks, holds, type Tenant } from "../../engine/scenario.ts";
+import { breaks, holds, scenario, type Tenant } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
-import { catalogScenario } from "../catalog-scenario.ts";
 import { threeZones } from "../three-zones.ts";
 
 const source = "claim K2; developer guide, read and write operations";
@@ -78,7 +77,7 @@ const onePage = within(
  * An item has a 5-byte partition key, a 26- or 36-byte sort key and a 900-byte value. The 20 wanted
  * orders cost 5 RCU, the customer's 80 to 100 orders cost 21, and all 800 to 1,000 orders cost 205.
  */
-export default catalogScenario({
+export default scenario({
   name: "one-query-for-a-customers-orders",
   topic: "keys",
   question: "How does key design affect the cost of fetching a customer's recent orders?",

@@ -16,9 +16,8 @@ import { crash } from "../../../sim/faults/crash.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import type { Bug } from "../../../sim/systems/dynamodb/bugs.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
-import { breaks, holds, reached, type Tenant } from "../../engine/scenario.ts";
+import { breaks, holds, reached, scenario, type Tenant } from "../../engine/scenario.ts";
 import { fleet } from "../../systems/dynamodb.ts";
-import { catalogScenario } from "../catalog-scenario.ts";
 import { threeZones } from "../three-zones.ts";
 
 interface TenantOptions {
@@ -104,7 +103,7 @@ const paginates = within(
   "developer guide, Query (1 MB per page, Limit)",
 );
 
-export default catalogScenario({
+export default scenario({
   name: "queries-in-key-order",
   topic: "keys",
   question: "Does a paginated query return all matching items in order, even during a failover?",

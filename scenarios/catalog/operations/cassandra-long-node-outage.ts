@@ -7,10 +7,9 @@ import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/replication/region.ts";
 import type { Config } from "../../../sim/systems/cassandra/settings.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
-import { breaks, holds, reached } from "../../engine/scenario.ts";
+import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { cassandra } from "../../systems/cassandra.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
-import { catalogScenario } from "../catalog-scenario.ts";
 
 /**
  * Writes 40 rows at the start. At `changeAtSecond`, while node c is down, half of them are updated
@@ -45,7 +44,7 @@ const createSystem = (changes: Partial<Config> = {}) =>
     ...changes,
   });
 
-export default catalogScenario({
+export default scenario({
   name: "cassandra-long-node-outage",
   topic: "operations",
   question:

@@ -4,9 +4,8 @@ import { scriptedWorkload } from "../../../sim/client/workload/scripted-workload
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import type { Config } from "../../../sim/systems/cassandra/settings.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
-import { breaks, holds, reached } from "../../engine/scenario.ts";
+import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { cassandra } from "../../systems/cassandra.ts";
-import { catalogScenario } from "../catalog-scenario.ts";
 import { threeZones } from "../three-zones.ts";
 
 /** One job every 10 ms. Each is inserted as "waiting" and deleted 500 ms later. */
@@ -51,7 +50,7 @@ const createSystem = (changes: Partial<Config> = {}) =>
  * At most 50 jobs are live at a time, but each query also scans the tombstones of all earlier jobs.
  * On Cassandra 5.0.9, 44 and 45 queries failed with the queue in one partition, and none with an index.
  */
-export default catalogScenario({
+export default scenario({
   name: "cassandra-tombstones",
   topic: "operations",
   question: "Do the tombstones of deleted jobs break a job queue that is stored in Cassandra?",

@@ -11,9 +11,8 @@ import { slowLink } from "../../../sim/faults/slow-link.ts";
 import { lognormal } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
-import { breaks, holds, reached } from "../../engine/scenario.ts";
+import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { dns2025, dnsMachine, enactorMachine } from "../../systems/dns-2025.ts";
-import { catalogScenario } from "../catalog-scenario.ts";
 
 const source = "claim O4; PES25";
 
@@ -53,7 +52,7 @@ const staleUpdateArrived = reached("older-plan-came");
  *
  * The link recovers after the cleanup, but the record does not.
  */
-export default catalogScenario({
+export default scenario({
   name: "dns-outage-of-2025",
   topic: "operations",
   question:

@@ -11,9 +11,8 @@ import { cut } from "../../../sim/faults/cut.ts";
 import { lognormal } from "../../../sim/kernel/random/distribution.ts";
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
-import { breaks, holds, reached } from "../../engine/scenario.ts";
+import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { metadata2015, metadataMachine } from "../../systems/metadata-2015.ts";
-import { catalogScenario } from "../catalog-scenario.ts";
 
 /** The only fault in the run. */
 const disruption = { from: seconds(20), until: seconds(22) };
@@ -35,7 +34,7 @@ const storm = reached("connection-lost", 120);
  * Clients spread over all servers, so the share of rejected requests equals the share of servers
  * that are out of service.
  */
-export default catalogScenario({
+export default scenario({
   name: "metadata-storm-of-2015",
   topic: "operations",
   question:

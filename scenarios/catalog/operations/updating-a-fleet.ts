@@ -9,9 +9,8 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { restart } from "../../../sim/faults/restart.ts";
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
-import { breaks, holds, reached } from "../../engine/scenario.ts";
+import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
-import { catalogScenario } from "../catalog-scenario.ts";
 import { threeZones } from "../three-zones.ts";
 
 /** The restart schedule: each of six nodes in turn goes down for 2 s. */
@@ -45,7 +44,7 @@ const safetyExpectations = [
 ];
 
 /** Every node leads some partitions, so every restart takes a leader away from some keys. */
-export default catalogScenario({
+export default scenario({
   name: "updating-a-fleet",
   topic: "operations",
   question: "How does a rolling update of a storage fleet affect write latency?",

@@ -5,10 +5,16 @@ import { prefixed, uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { ms, seconds, us } from "../../../sim/kernel/time.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
-import { breaks, type Case, type Expectation, holds, type Tenant } from "../../engine/scenario.ts";
+import {
+  breaks,
+  type Case,
+  type Expectation,
+  holds,
+  scenario,
+  type Tenant,
+} from "../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
 import { relational } from "../../systems/relational.ts";
-import { catalogScenario } from "../catalog-scenario.ts";
 import { threeZones } from "../three-zones.ts";
 
 const source = "developer guide, burst and adaptive capacity (3,000 and 1,000); ATC '22, §4.2";
@@ -158,7 +164,7 @@ const createControlCase = (
   ],
 });
 
-export default catalogScenario({
+export default scenario({
   name: "admission-keeps-latency",
   topic: "throttling",
   question: "What happens to a partition's p99 latency when traffic exceeds its limits?",

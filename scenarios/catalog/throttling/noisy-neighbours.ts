@@ -4,9 +4,8 @@ import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { ms, us } from "../../../sim/kernel/time.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
-import { breaks, holds, reached, type Tenant } from "../../engine/scenario.ts";
+import { breaks, holds, reached, scenario, type Tenant } from "../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
-import { catalogScenario } from "../catalog-scenario.ts";
 import { threeZones } from "../three-zones.ts";
 
 const source =
@@ -89,7 +88,7 @@ const available = within(
   "ATC '22, §6.3 (availability)",
 );
 
-export default catalogScenario({
+export default scenario({
   name: "noisy-neighbours",
   topic: "throttling",
   question:

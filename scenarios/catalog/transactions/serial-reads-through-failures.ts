@@ -10,9 +10,8 @@ import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/replication/region.ts";
 import type { Config } from "../../../sim/systems/cassandra/settings.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
-import { breaks, holds, reached, type Tenant } from "../../engine/scenario.ts";
+import { breaks, holds, reached, scenario, type Tenant } from "../../engine/scenario.ts";
 import { cassandra, judgedAsLinearizable } from "../../systems/cassandra.ts";
-import { catalogScenario } from "../catalog-scenario.ts";
 
 /** Creates a tenant that sends conditional writes, and reads at the given consistency level. */
 const createTenants = (
@@ -58,7 +57,7 @@ const localSerialSystem = judgedAsLinearizable(
  * The random faults include every kind except disk loss, which Cassandra's Paxos does not tolerate:
  * an operator must replace a replica that has lost its promises.
  */
-export default catalogScenario({
+export default scenario({
   name: "serial-reads-through-failures",
   topic: "transactions",
   question:

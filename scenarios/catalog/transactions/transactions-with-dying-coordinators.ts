@@ -12,9 +12,8 @@ import { slowLink } from "../../../sim/faults/slow-link.ts";
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/replication/region.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
-import { breaks, holds, reached } from "../../engine/scenario.ts";
+import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";
-import { catalogScenario } from "../catalog-scenario.ts";
 
 const source = "Idziorek et al., USENIX ATC '23, §3 (protocol), §3.5 (recovery)";
 
@@ -70,7 +69,7 @@ const slowCoordinatorLink = slowLink({
   until: seconds(9),
 });
 
-export default catalogScenario({
+export default scenario({
   name: "transactions-with-dying-coordinators",
   topic: "transactions",
   question: "Is a transaction ever partially applied when its coordinator crashes?",

@@ -8,10 +8,10 @@ import { recordCoverage } from "../../../properties/coverage/coverage-recorder.t
 import { runMetricCheck } from "../../../properties/metrics/metric-check.ts";
 import type { HistoryRecorder } from "../../../properties/recorders/history-recorder.ts";
 import { monitorInvariants } from "../../../properties/recorders/invariant-monitor.ts";
-import { findBreakReason } from "../../../properties/results/check-aliases.ts";
 import { InvariantViolation } from "../../../sim/kernel/assert.ts";
 import { createSimulation, type Simulation } from "../../../sim/kernel/simulation.ts";
 import { at, type Duration, type SimTime, seconds } from "../../../sim/kernel/time.ts";
+import { findBreakReason } from "../expectation.ts";
 import { collectSystemMetrics, measureCase } from "../runner/evaluate/run-metrics.ts";
 import { selectInvariants } from "../runner/evaluate/select-checks.ts";
 import { type PreparedCase, prepare } from "../runner/prepare/prepare.ts";

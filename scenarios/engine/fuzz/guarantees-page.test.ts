@@ -1,7 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import test from "ava";
 import { getSystemChecks } from "../../../properties/contracts/system-checks.ts";
-import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import { fillPageTemplate } from "../../../scripts/page-template.test-helper.ts";
 import { createStreams } from "../../../sim/kernel/random/random.ts";
 import { fuzzGenerators } from "../../systems/registry/fuzz-generators.ts";
@@ -28,8 +27,7 @@ test("every database declares durability, convergence, recovery and progress", (
 test("the manual lists the declared guarantees [golden]", (t) => {
   const tables = declared().map(({ name, guarantees }) => {
     const rows = guarantees.map(
-      ({ kind, property, scope }) =>
-        `| ${kind} | \`${getCheckName(property.name)}\` | ${scope} |\n`,
+      ({ kind, property, scope }) => `| ${kind} | \`${property.name}\` | ${scope} |\n`,
     );
     return `\n## ${name}\n\n| guarantee | check | levels and faults |\n| --- | --- | --- |\n${rows.join("")}`;
   });

@@ -1,5 +1,6 @@
 /** Combines the results of a run's cases into its verdict and answer. */
 
+import { createNameResolver } from "../../../properties/results/check-aliases.ts";
 import type { CaseResult, RunRecording } from "../../../properties/results/run-result.ts";
 import { worstVerdict } from "../../../properties/results/verdict.ts";
 import { combineFingerprints } from "../../../sim/kernel/trace/fingerprint.ts";
@@ -7,7 +8,7 @@ import { classifySetup } from "../overrides/setup-rule.ts";
 import type { Scenario } from "../scenario.ts";
 import { addCaseNotes } from "./evaluate/answer.ts";
 import { guardFaultEffects } from "./evaluate/fault-effects.ts";
-import { chooseLead, createKeyFinder } from "./evaluate/lead.ts";
+import { chooseLead } from "./evaluate/lead.ts";
 import { answerRun } from "./evaluate/run-answer.ts";
 import type { PrepareOptions } from "./prepare/prepare.ts";
 import type { CaseRun } from "./run-case.ts";
@@ -68,7 +69,7 @@ function listClaimMetrics(
   { figures: metricsByClaim = {} }: Scenario,
   cases: readonly CaseResult[],
 ): Pick<RunRecording["result"], "figures"> {
-  const names = [...new Set(Object.values(metricsByClaim).flat().map(createKeyFinder(cases)))];
+  const names = [...new Set(Object.values(metricsByClaim).flat().map(createNameResolver(cases)))];
   return names.length === 0 ? {} : { figures: names };
 }
 

@@ -3,7 +3,6 @@
  */
 
 import test from "ava";
-import { getMetrics } from "../../../properties/results/metric-aliases.ts";
 import { recorded } from "../../../sim/client/workload/workload.ts";
 import { scratchInMemory } from "../../../sim/kernel/scratch.test-helper.ts";
 import type { Scratch } from "../../../sim/kernel/scratch.ts";
@@ -65,5 +64,5 @@ test("replicas are compared after more than 200,000 operations [slow]", (t) => {
   );
   const log = readRequestLog(["time_us,operation,key,bytes", ...lines], {});
   const { result } = runScenario(aRecordedDay, { ...given, workload: recorded({ log }) }).recording;
-  t.is(getMetrics(result.cases[0]!).divergentKeysAtEnd?.value, 0);
+  t.is(result.cases[0]!.measures.divergentKeysAtEnd?.value, 0);
 });

@@ -1,4 +1,3 @@
-import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import type { PropertyResult, RunResult } from "../../../properties/results/run-result.ts";
 import { hideFields } from "../../../sim/parts/text/hide-fields.ts";
 import { prepare } from "../runner/prepare/prepare.ts";
@@ -158,7 +157,7 @@ function formatFinding(
       describeTimeline(target, script, () => isMinimal),
     );
   return [
-    `${getCheckName(row.name)} fails on seed ${seed} of ${scenario.name}${caseName}: ${(shrunk?.found ?? row).reason}.`,
+    `${row.name} fails on seed ${seed} of ${scenario.name}${caseName}: ${(shrunk?.found ?? row).reason}.`,
     ...(row.notGuaranteed && !row.isNumeric
       ? [`The system does not guarantee this: ${row.notGuaranteed}.`]
       : []),

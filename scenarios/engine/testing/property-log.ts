@@ -2,7 +2,6 @@
 
 import { describeSearchEvidence, EvidenceTotals } from "../../../properties/outcome/evidence.ts";
 import { formatSetupLine, type LabeledSetup } from "../../../properties/outcome/setup-line.ts";
-import { toStandardMetric } from "../../../properties/results/metric-aliases.ts";
 import type {
   ExpectationSummary,
   PropertyReport,
@@ -126,9 +125,7 @@ export class PropertyLog {
       return seed !== undefined && (label ?? name) === closest!.group ? { point, seed } : [];
     });
     const metric = compared!.metric ?? compared!.ratioOf;
-    const leadMetrics = [
-      ...new Set([metric ? toStandardMetric(metric) : [], study.leadMetrics].flat()),
-    ];
+    const leadMetrics = [...new Set([metric ?? [], study.leadMetrics].flat())];
     return { study: { ...study, leadMetrics, ...(selected && { worst: selected }) }, worst: id };
   }
 

@@ -1,6 +1,5 @@
 import type { SearchEvidence } from "../../../properties/outcome/evidence.ts";
 import { describeUnchecked } from "../../../properties/outcome/unchecked-expectations.ts";
-import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
 import type { Variant } from "../../../properties/results/study-result.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
@@ -47,10 +46,7 @@ export class SeedSearch {
         for (const { name, expected, verdict, reason } of each.properties) {
           if (expected !== "holds" || verdict !== "unknown" || this.undecided.has(name)) continue;
           const place = `seed ${seed} of ${this.name} (${each.name})`;
-          this.undecided.set(
-            name,
-            `The result of ${getCheckName(name)} is unknown on ${place}: ${reason}.`,
-          );
+          this.undecided.set(name, `The result of ${name} is unknown on ${place}: ${reason}.`);
         }
       }
       yield result;
@@ -71,7 +67,7 @@ export class SeedSearch {
     throw new Error(
       neverFailed === undefined
         ? `The result of ${this.name} is unknown: ${emptyReason ?? "no check was expected to pass."}${describeUnchecked(evidence.unchecked)}`
-        : `${getCheckName(neverFailed.property)} (${neverFailed.case}) of ${this.name} was expected to fail on one of ${counted(this.seeds.length, "seed")}, and did not.`,
+        : `${neverFailed.property} (${neverFailed.case}) of ${this.name} was expected to fail on one of ${counted(this.seeds.length, "seed")}, and did not.`,
     );
   }
 }

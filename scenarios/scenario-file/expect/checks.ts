@@ -28,7 +28,6 @@ import {
   mergeRegionalReplicas,
   onRewrittenHistory,
 } from "../../../properties/history-analysis/history-rewrite.ts";
-import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import type { System } from "../../../sim/kernel/system.ts";
 
 /** The checks that apply to any system, whether or not it guarantees them. */
@@ -75,6 +74,6 @@ export function listChecks(system: System): ReadonlyMap<string, Property> {
     ...optional,
     ...optionalChecks,
   ])
-    if (!checks.has(getCheckName(check.name))) checks.set(getCheckName(check.name), check);
+    if (!checks.has(check.name)) checks.set(check.name, check);
   return checks;
 }

@@ -12,7 +12,7 @@ import { allServed } from "../../../properties/checks/histories/all-served.ts";
 import { outageAtMost } from "../../../properties/checks/histories/outage-at-most.ts";
 import { writesResume } from "../../../properties/checks/histories/writes-resume.ts";
 import { matrixFaultKinds } from "../../../properties/fault-matrix/matrix-types.ts";
-import { getCheckName } from "../../../properties/results/check-aliases.ts";
+import { toStandardCheck } from "../../../properties/results/check-aliases.ts";
 import { throttlingErrorsAreCorrect } from "../../../properties/systems/dynamodb/histories/throttling-errors-are-correct.ts";
 import type { System } from "../../../sim/kernel/system.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
@@ -107,7 +107,7 @@ function readNamedCheck(
   scope: NameScope,
   violationReason?: string,
 ): FileExpectation {
-  const name = getCheckName(nameOrAlias);
+  const name = toStandardCheck(nameOrAlias);
   const validNames = [
     ...new Set([...scope.expectations.map((each) => each.name), ...scope.checkNames]),
   ];

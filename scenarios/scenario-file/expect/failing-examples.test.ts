@@ -8,7 +8,6 @@ import {
   runCheck,
   type World,
 } from "../../../properties/contracts/property.ts";
-import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import type { Measures } from "../../../properties/results/measure.ts";
 import { type BugCatalog, buildReproduction } from "../../engine/bug-search/injected-bug.ts";
 import { holds } from "../../engine/scenario.ts";
@@ -47,7 +46,7 @@ test("every check has a run in which it fails", async (t) => {
       (file) => readFileSync(new URL(file, golden), "utf8").match(/(?<=: broken )\S+$/gm) ?? [],
     ),
     ...Object.keys({ ...bugsByCheck, ...examplesByCheck }),
-  ].map(getCheckName);
+  ];
   for (const { name } of listedSystems) {
     const checks = [...listChecks(build(`systems: ${name}`).cases[0]!.system).keys()];
     t.deepEqual(

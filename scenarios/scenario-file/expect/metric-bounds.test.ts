@@ -1,5 +1,4 @@
 import test from "ava";
-import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import { metricRecords } from "../../../properties/results/metric-records/metric-records.ts";
 import { runFile } from "../run-file.test-helper.ts";
 import { parseScenario } from "../scenario-file.ts";
@@ -13,7 +12,7 @@ async function check(setup: string, metrics: string) {
   const { result } = await runFile(`${setup}\nduration: 2s\nexpect: {metrics: {${metrics}}}`);
   const bounds = result.cases[0]!.properties.filter(({ source }) => source === "the scenario file");
   const verdicts = Object.fromEntries(
-    bounds.map(({ name, verdict }) => [getCheckName(name).split(" ")[0]!, verdict]),
+    bounds.map(({ name, verdict }) => [name.split(" ")[0]!, verdict]),
   );
   return { result, verdicts, reasons: bounds.map(({ reason }) => reason) };
 }

@@ -20,11 +20,7 @@ import {
 } from "../../../properties/metrics/metric-labels.ts";
 import { findMeasure, hasMetric, toBaseUnit } from "../../../properties/metrics/metric-values.ts";
 import type { Measures } from "../../../properties/results/measure.ts";
-import {
-  toReleasedMetric,
-  toStandardMetric,
-  withStandardNames,
-} from "../../../properties/results/metric-aliases.ts";
+import { toStandardMetric } from "../../../properties/results/metric-aliases.ts";
 import type { MetricRecord } from "../../../properties/results/metric-records/metric-record.ts";
 import type { TableFeature } from "../../../properties/results/metric-records/metric-scope.ts";
 import type { System } from "../../../sim/kernel/system.ts";
@@ -69,7 +65,7 @@ export function readMetricBounds(
   const dot = key.lastIndexOf(".");
   const [region, name] = dot < 0 ? [undefined, key] : [key.slice(0, dot), key.slice(dot + 1)];
   const metric =
-    findBoundedMetric(entry.key.slice(dot + 1)) ??
+    findBoundedMetric(name) ??
     entry.reject(`unknown key "${name}"${didYouMean(name, Object.keys(boundedMetrics))}`, "key");
   if (region === undefined && metric.isPerRegion)
     entry.fail(
@@ -96,7 +92,7 @@ export function readMetricBounds(
     };
     return { check, entry, name: key, forSystem };
   };
-  if (isRatio) return finish(readRatio(entry, earlierCases, tenants.length > 0));
+  if (isRatio) return finish(readRatio(entry, key, earlierCases, tenants.length > 0));
   if (min === undefined && max === undefined) entry.expected("min, max or both");
   const [atLeast = 0, atMost = Number.POSITIVE_INFINITY] = [min, max].map(
     (each) => each && readBound(each, metric),
@@ -107,14 +103,13 @@ export function readMetricBounds(
   const range = describeRange(min?.value, max?.value);
   const label = `${region === undefined ? "" : `${region}: `}${getMetricLabel(name)}`;
   const check = defineMetricCheck({
-    name: `${toReleasedMetric(entry.key)} ${range}`,
+    name: `${key} ${range}`,
     label: `${label} ${range}`,
     statement: `The metric "${label}" is ${range}. ${metric.description ?? ""}`.trim(),
     source: "the scenario file",
-    metric: toReleasedMetric(entry.key),
+    metric: key,
     ...(max && atLeast === 0 && { upperLimit: atMost }),
-    check(released, _earlierCases, facts): Finding {
-      const metrics = withStandardNames(released);
+    check(metrics, _earlierCases, facts): Finding {
       const scope = facts?.metricScope;
       // The model writes "us-east-1" as "us_east_1".
       const measure =
@@ -171,6 +166,7 @@ export function readMetricBounds(
 
 function readRatio(
   entry: Entry,
+  key: string,
   earlierCases: readonly string[],
   isTenantMetric: boolean,
 ): MetricProperty {
@@ -182,14 +178,14 @@ function readRatio(
   const [atLeast, atMost] = [min, max].map((each) =>
     each?.number({ type: "number", minimum: 0, maximum: 1e9 }),
   );
-  if (atLeast! > atMost!) entry.fail(`the min of ${entry.key} is above its max`);
+  if (atLeast! > atMost!) entry.fail(`the min of ${key} is above its max`);
   const range = [min && `at least ${atLeast}`, max && `at most ${atMost}`].filter(Boolean);
-  const label = `${getMetricLabel(entry.key)} ${range.join(" and ")} times that of "${other}"`;
+  const label = `${getMetricLabel(key)} ${range.join(" and ")} times that of "${other}"`;
   const bounds = omitUndefined({ atLeast, atMost });
   const statement = `The metric is ${range.join(" and ")} times that of the case "${other}".`;
   const check = timesThatOf(
     other,
-    isTenantMetric ? entry.key : entry.key.replaceAll("-", "_"),
+    isTenantMetric ? key : key.replaceAll("-", "_"),
     bounds,
     statement,
     "the scenario file",
@@ -258,7 +254,7 @@ function explainAbsence(name: string, metrics: Measures): string {
       absenceReasons.find(([names]) => names.test(name))?.[1] ??
       "this run did not measure it; --verbose lists its metrics"
     );
-  const counted = Object.keys(metrics).map(toStandardMetric).filter(isErrorCount);
+  const counted = Object.keys(metrics).filter(isErrorCount);
   const advice =
     counted.length > 0
       ? `this run has ${counted.join(", ")}`

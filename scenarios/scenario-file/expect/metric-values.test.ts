@@ -1,7 +1,6 @@
 import test from "ava";
 import { findMetricRecord } from "../../../properties/metrics/metric-labels.ts";
 import { toMetrics } from "../../../properties/metrics/metric-values.ts";
-import { toStandardMetric } from "../../../properties/results/metric-aliases.ts";
 import type { LatencyMetricName } from "../../../properties/results/metric-records/latency-records.ts";
 import { latencies } from "../../../properties/results/metric-records/latency-records.ts";
 import {
@@ -98,7 +97,7 @@ test("the metrics of real runs are in base units, and the measures keep theirs [
     for (const { metrics, measures } of simulate(buildScenario({ ...brief, ...description })).cases)
       for (const [name, { value, unit }] of Object.entries(measures)) {
         const { unit: kind, sources } = findMetricRecord(name)!;
-        const converted = metrics[toStandardMetric(name) as MetricName]!;
+        const converted = metrics[name as MetricName]!;
         if (sources) continue;
         seen.add(unit);
         const expected = value * (factors[kind] ? factors[kind][unit]! : 1);

@@ -1,7 +1,6 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import test from "ava";
 import { parse } from "yaml";
-import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import { detailedInvariants } from "../../../properties/systems/dynamodb/detailed-invariants.ts";
 import { listedSystems } from "../../systems/registry/databases.ts";
 import { buildScenario } from "../build-scenario.ts";
@@ -35,7 +34,7 @@ test("check-systems.ts lists the checks of each database [golden]", (t) => {
 export const checksBySystem: Readonly<Record<string, readonly string[]>> = { ${lists.join(", ")} };
 
 // biome-ignore format: several names per line
-export const fuzzChecks: readonly string[] = ${formatList(detailedInvariants.map(({ name }) => getCheckName(name)))};
+export const fuzzChecks: readonly string[] = ${formatList(detailedInvariants.map(({ name }) => name))};
 
 // biome-ignore format: several names per line
 export const invariantNames: readonly string[] = ${formatList(new Set(invariants))};

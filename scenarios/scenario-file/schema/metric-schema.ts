@@ -1,6 +1,6 @@
 /** The JSON Schema of `expect.metrics`. */
 
-import { listMetricAliases } from "../../../properties/results/metric-aliases.ts";
+import { listOldNames } from "../../../properties/results/metric-aliases.ts";
 import type { MetricRecord } from "../../../properties/results/metric-records/metric-record.ts";
 import { boundedMetrics, describeMetric, errorCountPattern } from "../expect/metrics.ts";
 import { duration, mapping, reference, text } from "./schema-parts.ts";
@@ -52,14 +52,13 @@ export const boundsDefinitions = Object.fromEntries(
   ]),
 );
 
-const allAliases = listMetricAliases(Object.keys(boundedMetrics));
 const errorCount = new RegExp(errorCountPattern);
 
-/** A pattern accepts the released names without offering them for completion. */
+/** A pattern accepts the old names without offering them for completion. */
 function describeAliases(unit: string) {
-  const aliases = allAliases
-    .filter(([, name]) => boundedMetrics[name]!.unit === unit && !boundedMetrics[name]!.isPerRegion)
-    .map(([alias]) => alias);
+  const aliases = Object.entries(boundedMetrics)
+    .filter(([, record]) => record.unit === unit && !record.isPerRegion)
+    .flatMap(([name]) => listOldNames(name));
   const schema = { description: "A deprecated name.", ...reference(`${unit}Bounds`) };
   return aliases.length === 0 ? [] : [[`^(${aliases.join("|")})$`, schema] as const];
 }

@@ -6,7 +6,6 @@ import {
   getSystemDriver,
   underTest,
 } from "../../../properties/contracts/system-checks.ts";
-import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
 import { simulate } from "../../engine/testing/simulate.ts";
 import { parseScenario } from "../scenario-file.ts";
@@ -14,9 +13,9 @@ import { parseScenario } from "../scenario-file.ts";
 const run = async (text: string, bug?: string) =>
   simulate(await parseScenario(text), { seed: 1, ...(bug && { bug }) });
 const findCheck = ({ cases }: RunResult, check: string) =>
-  cases[0]!.properties.find(({ name }) => getCheckName(name) === check);
+  cases[0]!.properties.find(({ name }) => name === check);
 const findSkipped = ({ cases }: RunResult, check: string) =>
-  cases[0]!.evidence!.skipped.find(({ name }) => getCheckName(name) === check);
+  cases[0]!.evidence!.skipped.find(({ name }) => name === check);
 
 const clockJumpAt = (time: string) => `systems: [dynamodb-partition]
 settings: { firstLeader: a }

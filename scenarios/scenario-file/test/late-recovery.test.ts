@@ -6,7 +6,6 @@ import {
   underTest,
 } from "../../../properties/contracts/system-checks.ts";
 import { describeCaseOutcome } from "../../../properties/outcome/outcome.ts";
-import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
 import type { Observer } from "../../../sim/kernel/observer.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
@@ -39,7 +38,7 @@ duration: 12s`;
 
 const bug = "old-entry-stays";
 const findCheck = ({ cases }: RunResult, check: string) =>
-  cases[0]!.properties.find(({ name }) => getCheckName(name) === check)!;
+  cases[0]!.properties.find(({ name }) => name === check)!;
 
 test("a clock step does not hide a corrupt GSI [slow]", async (t) => {
   const scenario = await parseScenario(indexedTable("-20s"));

@@ -1,7 +1,6 @@
 import test from "ava";
 import { getSystemChecks } from "../../../properties/contracts/system-checks.ts";
 import { describeCaseOutcome } from "../../../properties/outcome/outcome.ts";
-import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import type { CaseResult } from "../../../properties/results/run-result.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
 import { simulate } from "../../engine/testing/simulate.ts";
@@ -94,7 +93,7 @@ test("a loss that a lying disk may have caused in DynamoDB is unknown", async (t
 async function explainDroppedWrite(file: string, check = survival): Promise<string | undefined> {
   const scenario = await parseScenario(file);
   const { guarantees } = getSystemChecks(scenario.cases[0]!.system);
-  const guarantee = guarantees!.find(({ property }) => getCheckName(property.name) === check)!;
+  const guarantee = guarantees!.find(({ property }) => property.name === check)!;
   const { exemption } = guarantee;
   let reason: string | undefined = "the exemption was not consulted";
   guarantee.exemption = (run) => {

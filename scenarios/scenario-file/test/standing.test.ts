@@ -16,7 +16,6 @@ import {
   describeOutcome,
   formatHeadline,
 } from "../../../properties/outcome/outcome.ts";
-import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import { isAllowedFailure } from "../../../properties/results/lead.ts";
 import type { CaseResult, RunResult } from "../../../properties/results/run-result.ts";
 import { detailedInvariants } from "../../../properties/systems/dynamodb/detailed-invariants.ts";
@@ -27,7 +26,7 @@ const run = async (text: string, seed = 1) => simulate(await parseScenario(text)
 const listEntries = ({ cases }: RunResult) =>
   cases.map((each) => describeCaseOutcome(each).consistency!);
 const listAllowed = ({ properties }: CaseResult) =>
-  properties.filter(isAllowedFailure).map(({ name }) => getCheckName(name));
+  properties.filter(isAllowedFailure).map(({ name }) => name);
 
 function describeSweep({ cases }: RunResult): string {
   const totals = new EvidenceTotals();
@@ -280,7 +279,7 @@ test("every exemption names an invariant of its system", async (t) => {
   const { cases } = await parseScenario("systems: [dynamodb, dynamo, mongodb, postgres]");
   for (const { system } of cases) {
     const { invariants, invariantExemptions } = getSystemChecks(system);
-    const known = [...invariants, ...detailedInvariants].map(({ name }) => getCheckName(name));
+    const known = [...invariants, ...detailedInvariants].map(({ name }) => name);
     const named = invariantExemptions!.flatMap((each) => each.invariants);
     t.deepEqual(
       named.filter((name) => name !== "assertions" && !known.includes(name)),

@@ -1,5 +1,4 @@
 import test from "ava";
-import { getMetrics } from "../../../properties/results/metric-aliases.ts";
 import { runScenario } from "../../engine/run.ts";
 import { parseScenario } from "../../scenario-file/scenario-file.ts";
 
@@ -15,7 +14,7 @@ test("a strongly consistent write takes one round trip to the nearest other Regi
   const scenario = await parseScenario(file);
   for (const seed of [1, 2, 3]) {
     const { result } = runScenario(scenario, { seed, mode: "fast", record: false }).recording;
-    const { value } = getMetrics(result.cases[0]!).writeLatencyP99!;
+    const { value } = result.cases[0]!.measures.writeLatencyP99!;
     t.true(value > 12 && value < 24, `seed ${seed}: ${value} ms`);
   }
 });

@@ -1,11 +1,9 @@
 import test from "ava";
-import { toStandardMetric } from "../../../properties/results/metric-aliases.ts";
 import { relationalChecks } from "../../../properties/systems/relational/checks.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { cut } from "../../../sim/faults/cut.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
-import { nameText } from "../../../sim/parts/text/number-text.ts";
 import type { Options } from "../../../sim/systems/relational/system.ts";
 
 import {
@@ -106,7 +104,6 @@ test("settings that Patroni would treat differently get a warning", (t) => {
 });
 
 test("summaries use the usual terms", (t) => {
-  t.is(nameText(toStandardMetric("acknowledgedThrownAway")), "acknowledged rolled back");
   const deadlocks = { value: 1, unit: "count" } as const;
   t.deepEqual(relationalChecks.headline?.sentence?.({ deadlocks }), ["1 deadlock"]);
 });

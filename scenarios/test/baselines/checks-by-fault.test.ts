@@ -5,7 +5,6 @@
 
 import { readFileSync, writeFileSync } from "node:fs";
 import test from "ava";
-import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import type { CaseResult } from "../../../properties/results/run-result.ts";
 import { simulate } from "../../engine/testing/simulate.ts";
 import { parseScenario } from "../../scenario-file/scenario-file.ts";
@@ -37,10 +36,10 @@ const listChecks = ({ properties, evidence }: CaseResult): string[] =>
   [
     ...properties.map(
       ({ name, verdict, notGuaranteed }) =>
-        `  ${getCheckName(name)}: ${verdict}${notGuaranteed ? `, not guaranteed (${notGuaranteed})` : ""}`,
+        `  ${name}: ${verdict}${notGuaranteed ? `, not guaranteed (${notGuaranteed})` : ""}`,
     ),
     ...evidence!.skipped.map(
-      ({ name, cause, reason }) => `  ${getCheckName(name)}: skipped, ${cause} (${reason})`,
+      ({ name, cause, reason }) => `  ${name}: skipped, ${cause} (${reason})`,
     ),
   ].sort();
 

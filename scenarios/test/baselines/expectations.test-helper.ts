@@ -1,5 +1,4 @@
 import type { Property } from "../../../properties/contracts/property.ts";
-import { toCheckId } from "../../../properties/results/check-aliases.ts";
 import type { Scenario } from "../../engine/scenario.ts";
 
 /** One line per expectation, with its case and its limits. */
@@ -9,7 +8,7 @@ export const listExpectations = ({ cases }: Scenario): readonly string[] =>
       ...expect.map(
         ({ expected, property }) => `${expected} ${property.name}${formatLimits(property)}`,
       ),
-      ...Object.keys(breaksInvariants).map((invariant) => `broken ${toCheckId(invariant)}`),
+      ...Object.keys(breaksInvariants).map((invariant) => `broken ${invariant}`),
     ].map((line) => `${system.name}${name === undefined ? "" : `, ${name}`}: ${line}`),
   );
 

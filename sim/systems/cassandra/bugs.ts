@@ -2,24 +2,24 @@
 export const bugs = {
   "answer-one-short": {
     mistake: "A write is acknowledged with one replica fewer than its consistency level requires.",
-    caughtBy: "cassandra-writes-reach-their-level",
+    caughtBy: "cassandra-writes-meet-consistency-level",
   },
   "hints-count-as-copies": {
     mistake: "A hint counts toward every consistency level instead of only ANY.",
-    caughtBy: "cassandra-writes-reach-their-level",
+    caughtBy: "cassandra-writes-meet-consistency-level",
   },
   "acknowledged-before-the-disk": {
     mistake: "A replica acknowledges a write before it is durable.",
-    caughtBy: "cassandra-writes-reach-their-level",
+    caughtBy: "cassandra-writes-meet-consistency-level",
   },
   "calls-counted-anew": {
     mistake:
       "A restarted coordinator restarts its request IDs at 1, so late responses are counted for new requests.",
-    caughtBy: "cassandra-writes-reach-their-level",
+    caughtBy: "cassandra-writes-meet-consistency-level",
   },
   "each-quorum-is-any": {
     mistake: "EACH_QUORUM accepts the required total number of responses from any data centers.",
-    caughtBy: "cassandra-writes-reach-their-level",
+    caughtBy: "cassandra-writes-meet-consistency-level",
   },
   "last-come-wins": {
     mistake: "A node keeps the write that arrives last, regardless of timestamps.",
@@ -71,21 +71,21 @@ export const bugs = {
   },
   "agreed-by-too-few": {
     mistake: "A lightweight transaction proceeds with one replica fewer than a majority.",
-    caughtBy: "cassandra-agreed-writes-are-seen",
+    caughtBy: "cassandra-lwts-see-earlier-commits",
   },
   "half-done-left-alone": {
     mistake:
       "A coordinator does not complete a Paxos proposal that replicas accepted from another coordinator.",
-    caughtBy: "cassandra-agreed-writes-are-seen",
+    caughtBy: "cassandra-lwts-see-earlier-commits",
   },
   "commit-not-repeated": {
     mistake:
       "A coordinator proceeds without sending the last Paxos commit to replicas that missed it.",
-    caughtBy: "cassandra-agreed-writes-are-seen",
+    caughtBy: "cassandra-lwts-see-earlier-commits",
   },
   "promises-not-handed-over": {
     mistake: "A node that takes over a replica's range receives its rows but not its Paxos state.",
-    caughtBy: "cassandra-agreed-writes-are-seen",
+    caughtBy: "cassandra-lwts-see-earlier-commits",
   },
   "old-transactions-remembered": {
     mistake: "Replicas keep Paxos state longer than tombstones, which resurrects deleted data.",
@@ -93,7 +93,7 @@ export const bugs = {
   },
   "serial-read-settles-nothing": {
     mistake: "A SERIAL read does not resolve in-progress writes, so they can take effect later.",
-    caughtBy: "serial-reads-settle",
+    caughtBy: "serial-reads-resolve-timed-out-writes",
   },
   "agreed-write-stamped-by-the-clock": {
     mistake:

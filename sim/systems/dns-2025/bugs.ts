@@ -3,7 +3,7 @@ export const bugs = {
   "expects-whatever-is-there": {
     mistake:
       "After a failed compare-and-set, a DNS enactor retries against the current plan without checking whether that plan is newer than its own.",
-    caughtBy: "dns-records-never-go-back",
+    caughtBy: "dns-plans-apply-in-order",
   },
   "age-from-the-newest-plan": {
     mistake:
@@ -18,7 +18,7 @@ export const bugs = {
   "empty-answer-kept-for-ever": {
     mistake:
       "A connection pool caches an empty DNS response forever and never resolves the endpoint again.",
-    caughtBy: "dns-clients-return",
+    caughtBy: "dns-clients-recover",
   },
 } as const satisfies Record<string, { mistake: string; caughtBy: string }>;
 

@@ -10,7 +10,7 @@ export const bugs = {
   },
   "hint-forgotten-when-sent": {
     mistake: "A hinted replica is deleted when it is sent instead of when it is acknowledged.",
-    caughtBy: "dynamo-keeps-acknowledged",
+    caughtBy: "dynamo-acknowledged-versions-survive",
   },
   "old-name-after-a-wipe": {
     mistake:
@@ -23,22 +23,22 @@ export const bugs = {
   },
   "count-starts-again": {
     mistake: "A node restarts its version counter at 1 after a crash.",
-    caughtBy: "dynamo-names-versions-once",
+    caughtBy: "dynamo-version-ids-are-unique",
   },
   "context-ignored": {
     mistake:
       "A new version ignores the client's read context, so it descends from no earlier version.",
-    caughtBy: "dynamo-writes-descend-from-what-was-read",
+    caughtBy: "dynamo-vector-clocks-match-context",
   },
   "context-widened": {
     mistake:
       "A new version descends from all of the coordinator's versions, including those that the client never read.",
-    caughtBy: "dynamo-writes-descend-from-what-was-read",
+    caughtBy: "dynamo-vector-clocks-match-context",
   },
   "latest-sibling-kept": {
     mistake:
       "Only the latest of several concurrent versions is kept, although the client should reconcile them.",
-    caughtBy: "dynamo-keeps-acknowledged",
+    caughtBy: "dynamo-acknowledged-versions-survive",
   },
   "deletes-leave-nothing": {
     mistake: "A delete removes the key immediately without leaving a tombstone version.",
@@ -46,7 +46,7 @@ export const bugs = {
   },
   "hints-forgotten-in-a-crash": {
     mistake: "A node does not recover its hinted replicas after a crash.",
-    caughtBy: "dynamo-keeps-acknowledged",
+    caughtBy: "dynamo-acknowledged-versions-survive",
   },
   "one-answer-is-enough": {
     mistake: "A read returns after the first response, regardless of R.",
@@ -58,7 +58,7 @@ export const bugs = {
   },
   "gossip-taken-as-told": {
     mistake: "Gossip replaces a node's view of the ring instead of being merged into it.",
-    caughtBy: "dynamo-ring-is-known",
+    caughtBy: "dynamo-ring-membership-converges",
   },
   "write-waits-for-all-replicas": {
     mistake: "A write waits for N acknowledgments, regardless of W.",

@@ -62,7 +62,7 @@ export const groupBugs = {
   },
   "truncate-on-any-append": {
     mistake: "A follower truncates its log after every append, even a delayed old one.",
-    caughtBy: "committed-never-regresses",
+    caughtBy: "commit-index-never-regresses",
   },
   "commit-without-matching": {
     mistake:
@@ -122,16 +122,16 @@ export const fleetBugs = {
   "page-without-what-lies-behind": {
     mistake:
       "A request router ends a query or scan at the end of one partition instead of continuing with the next.",
-    caughtBy: "scans-are-whole",
+    caughtBy: "scans-are-complete",
   },
   "backwards-read-forwards": {
     mistake: "A replica reads every query in ascending sort key order, even a descending one.",
-    caughtBy: "queries-agree",
+    caughtBy: "queries-are-correct",
   },
   "write-units-rounded-down": {
     mistake:
       "A write's size is rounded down to whole kilobytes instead of up when WCU are charged.",
-    caughtBy: "units-counted-equal-units-computed",
+    caughtBy: "consumed-capacity-is-correct",
   },
   "balancer-stays-in-zone": {
     mistake: "A load balancer never uses the request routers of other zones.",

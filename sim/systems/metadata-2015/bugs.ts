@@ -2,7 +2,7 @@
 export const bugs = {
   "serve-without-lease": {
     mistake: "A storage server keeps serving after its lease has expired.",
-    caughtBy: "metadata-nobody-serves-without-a-lease",
+    caughtBy: "metadata-serving-requires-a-lease",
   },
   "lease-from-receipt": {
     mistake:

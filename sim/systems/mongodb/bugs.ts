@@ -2,20 +2,20 @@
 export const bugs = {
   "majority-counts-one-short": {
     mistake: "A write counts as majority-committed when it is on one member fewer than a majority.",
-    caughtBy: "mongodb-writes-reach-their-concern",
+    caughtBy: "mongodb-writes-meet-write-concern",
   },
   "tells-before-the-disk-has-it": {
     mistake: "A member reports that it has a write before the write is in its on-disk journal.",
-    caughtBy: "mongodb-writes-reach-their-concern",
+    caughtBy: "mongodb-writes-meet-write-concern",
   },
   "votes-twice": {
     mistake:
       "A member grants its vote to any candidate, even if it has already voted in that term.",
-    caughtBy: "mongodb-one-primary-a-term",
+    caughtBy: "mongodb-one-primary-per-term",
   },
   "votes-for-who-is-behind": {
     mistake: "A member votes for a candidate whose oplog is behind its own.",
-    caughtBy: "mongodb-majority-stays",
+    caughtBy: "mongodb-majority-writes-survive",
   },
   "priority-0-stands": {
     mistake: "A member with priority 0 starts elections like any other member.",
@@ -23,11 +23,11 @@ export const bugs = {
   },
   "never-steps-down": {
     mistake: "A primary that cannot reach a majority does not step down.",
-    caughtBy: "mongodb-primary-reaches-a-majority",
+    caughtBy: "mongodb-isolated-primaries-step-down",
   },
   "rolls-back-too-far": {
     mistake: "A rollback also removes the last common oplog entry.",
-    caughtBy: "mongodb-majority-stays",
+    caughtBy: "mongodb-majority-writes-survive",
   },
   "documents-survive-rollback": {
     mistake: "A rollback truncates the oplog but does not revert the documents.",
@@ -75,7 +75,7 @@ export const bugs = {
   "sessions-do-not-wait": {
     mistake:
       "A secondary serves a read even though it is behind what the session has already seen.",
-    caughtBy: "eventual-reads-never-go-back",
+    caughtBy: "eventual-reads-are-monotonic",
   },
   "dry-run-waits-for-all-votes": {
     mistake: "A dry-run election needs the vote of every member instead of a majority.",

@@ -2,20 +2,20 @@
 export const bugs = {
   "answer-before-the-standby": {
     mistake: "A commit is acknowledged before any standby has it, regardless of its commit level.",
-    caughtBy: "relational-commits-reach-their-level",
+    caughtBy: "relational-commits-meet-durability-level",
   },
   "answer-from-memory": {
     mistake:
       "A commit is acknowledged as soon as it is in the in-memory log, before it is flushed.",
-    caughtBy: "relational-commits-reach-their-level",
+    caughtBy: "relational-commits-meet-durability-level",
   },
   "votes-for-less-of-the-log": {
     mistake: "A standby votes for a candidate whose log is behind its own.",
-    caughtBy: "relational-synchronous-commits-stay",
+    caughtBy: "relational-synchronous-commits-survive",
   },
   "serves-without-its-lock": {
     mistake: "A primary keeps serving after its leader lock has expired.",
-    caughtBy: "relational-newest-primary-answers",
+    caughtBy: "relational-old-primaries-are-fenced",
   },
   "rows-outlive-a-rewind": {
     mistake:

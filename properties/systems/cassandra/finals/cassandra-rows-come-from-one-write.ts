@@ -2,12 +2,11 @@ import { counted } from "../../../../sim/parts/text/counted.ts";
 import { node } from "../../../../sim/systems/cassandra/node.ts";
 import type { Row } from "../../../../sim/systems/cassandra/rows.ts";
 import { defineFinalCheck } from "../../../contracts/property.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import { listRows } from "../tracking/request-terms.ts";
 
 /** Applies to workloads in which every write sets a whole row. */
 export const cassandraRowsComeFromOneWrite = defineFinalCheck({
-  name: toCheckId("cassandra-rows-come-from-one-write"),
+  name: "cassandra-rows-come-from-one-write",
   label: "rows come from one write",
   aspect: "consistency",
   violation: "rows mix columns of different writes",

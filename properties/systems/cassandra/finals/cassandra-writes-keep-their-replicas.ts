@@ -2,12 +2,11 @@ import { counted } from "../../../../sim/parts/text/counted.ts";
 import { node } from "../../../../sim/systems/cassandra/node.ts";
 import { emptyRow } from "../../../../sim/systems/cassandra/rows.ts";
 import { defineFinalCheck, type Finding, type World } from "../../../contracts/property.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import { getLatestTimestamp } from "../rules/last-write-wins.ts";
 import { getTracker } from "../tracking/cluster-tracker.ts";
 
 export const cassandraWritesKeepTheirReplicas = defineFinalCheck({
-  name: toCheckId("cassandra-writes-keep-their-replicas"),
+  name: "cassandra-writes-keep-their-replicas",
   label: "acknowledged writes keep their replicas",
   aspect: "loss",
   violation: "acknowledged writes missing from replicas",

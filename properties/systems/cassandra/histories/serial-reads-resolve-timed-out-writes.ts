@@ -1,7 +1,6 @@
 import { getEnd, getStart } from "../../../../sim/client/event-order.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import { defineHistoryCheck } from "../../../contracts/property.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import { findTimedOutWrites } from "./timed-out-writes.ts";
 
 /**
@@ -10,7 +9,7 @@ import { findTimedOutWrites } from "./timed-out-writes.ts";
  * unique values are checked.
  */
 export const serialReadsResolveTimedOutWrites = defineHistoryCheck({
-  name: toCheckId("serial-reads-resolve-timed-out-writes"),
+  name: "serial-reads-resolve-timed-out-writes",
   label: "SERIAL reads resolve timed-out writes",
   aspect: "consistency",
   violation: "a timed-out write appeared after a SERIAL read",

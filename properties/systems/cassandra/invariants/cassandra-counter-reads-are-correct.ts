@@ -10,7 +10,6 @@ import type { Share } from "../../../../sim/systems/cassandra/rows.ts";
 import type { NodeState } from "../../../../sim/systems/cassandra/state.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
 import type { RoleStep } from "../../../contracts/property.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import { getLatestTimestamp } from "../rules/last-write-wins.ts";
 import { getTracker } from "../tracking/cluster-tracker.ts";
 import { satisfiesLevel } from "../tracking/read-rules.ts";
@@ -22,7 +21,7 @@ import { isInitialZero } from "../tracking/stored-rows.ts";
  * deleted or overwritten have no such bounds and are skipped.
  */
 export const cassandraCounterReadsAreCorrect = defineInvariant({
-  name: toCheckId("cassandra-counter-reads-are-correct"),
+  name: "cassandra-counter-reads-are-correct",
   label: "counter reads are correct",
   aspect: "consistency",
   violation: "wrong counter values",

@@ -10,7 +10,6 @@ import type { KeyedRow } from "../../../../sim/systems/cassandra/rows.ts";
 import type { NodeState, PaxosCall } from "../../../../sim/systems/cassandra/state.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
 import type { Finding, Step, World } from "../../../contracts/property.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import { listReplicaCounts } from "../copies.ts";
 import { findLatestProposal, getCommitted } from "../rules/ballots.ts";
 import { getLatestTimestamp } from "../rules/last-write-wins.ts";
@@ -24,7 +23,7 @@ import type { TrackedRequest } from "../tracking/tracked-request.ts";
  * unsafe ring change, checking resumes with the first ballot above all earlier ones.
  */
 export const cassandraLwtsSeeEarlierCommits = defineInvariant({
-  name: toCheckId("cassandra-lwts-see-earlier-commits"),
+  name: "cassandra-lwts-see-earlier-commits",
   label: "lightweight transactions see earlier commits",
   aspect: "consistency",
   violation: "a lightweight transaction missed a commit or its quorum",

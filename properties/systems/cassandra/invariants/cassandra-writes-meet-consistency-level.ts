@@ -3,7 +3,6 @@ import { node } from "../../../../sim/systems/cassandra/node.ts";
 import { getReplicas } from "../../../../sim/systems/cassandra/placement.ts";
 import type { NodeState } from "../../../../sim/systems/cassandra/state.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import { getTracker } from "../tracking/cluster-tracker.ts";
 import type { KeyLog, Mutation } from "../tracking/key-log.ts";
 import { satisfiesLevel } from "../tracking/read-rules.ts";
@@ -11,7 +10,7 @@ import type { TrackedRequest } from "../tracking/tracked-request.ts";
 
 /** Checks what nodes have flushed, not what they reported to the coordinator. */
 export const cassandraWritesMeetConsistencyLevel = defineInvariant({
-  name: toCheckId("cassandra-writes-meet-consistency-level"),
+  name: "cassandra-writes-meet-consistency-level",
   label: "writes reach their consistency level",
   aspect: "other",
   violation: "writes acknowledged by too few replicas",

@@ -1,6 +1,5 @@
 import { after, at, between, type Duration, toSeconds } from "../../../../sim/kernel/time.ts";
 import { createUnknownFinding, defineFinalCheck } from "../../../contracts/property.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import { buildDnsTimeline, formatLogTime, isFinding } from "./dns-timeline.ts";
 
 /**
@@ -8,7 +7,7 @@ import { buildDnsTimeline, formatLogTime, isFinding } from "./dns-timeline.ts";
  * the time of one lookup.
  */
 export const dnsClientsRecover = defineFinalCheck({
-  name: toCheckId("dns-clients-recover"),
+  name: "dns-clients-recover",
   label: "clients recover after the DNS repair",
   aspect: "availability",
   violation: "clients still failed after the DNS repair",

@@ -1,12 +1,11 @@
 import { at, type Duration } from "../../../../sim/kernel/time.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import { createUnknownFinding, defineFinalCheck } from "../../../contracts/property.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import { buildDnsTimeline, formatLogTime, isFinding } from "./dns-timeline.ts";
 
 /** An enactor applies DNS plans to records. */
 export const dnsPlansApplyInOrder = defineFinalCheck({
-  name: toCheckId("dns-plans-apply-in-order"),
+  name: "dns-plans-apply-in-order",
   label: "DNS plans apply in order",
   aspect: "other",
   violation: "records replaced by older ones",

@@ -1,10 +1,9 @@
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import { node } from "../../../../sim/systems/dynamo/node.ts";
 import { defineFinalCheck } from "../../../contracts/property.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 
 export const dynamoRingMembershipConverges = defineFinalCheck({
-  name: toCheckId("dynamo-ring-membership-converges"),
+  name: "dynamo-ring-membership-converges",
   label: "ring membership converges",
   aspect: "other",
   violation: "nodes disagree about the ring",

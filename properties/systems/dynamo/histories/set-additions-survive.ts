@@ -3,12 +3,11 @@ import { toSeconds } from "../../../../sim/kernel/time.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import { createUnknownFinding, defineHistoryCheck } from "../../../contracts/property.ts";
 import { findFinalReads } from "../../../history-analysis/final-values.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import { type CartChange, getCartItems, listCartChanges } from "./cart-changes.ts";
 
 export const setAdditionsSurvive = defineHistoryCheck({
   needsAudit: true,
-  name: toCheckId("set-additions-survive"),
+  name: "set-additions-survive",
   label: "set additions survive",
   aspect: "loss",
   violation: { noun: "added item", predicate: "lost" },

@@ -2,12 +2,11 @@ import { precedes } from "../../../../sim/client/event-order.ts";
 import { toSeconds } from "../../../../sim/kernel/time.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import { createUnknownFinding, defineHistoryCheck } from "../../../contracts/property.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import { getCartItems, isSuccessfulRead, listCartChanges } from "./cart-changes.ts";
 
 /** Only items that were added to a cart exactly once are checked. */
 export const setRemovalsSurvive = defineHistoryCheck({
-  name: toCheckId("set-removals-survive"),
+  name: "set-removals-survive",
   label: "set removals survive",
   aspect: "loss",
   violation: { noun: "removed item", predicate: "came back" },

@@ -5,7 +5,6 @@ import type { NodeState } from "../../../../sim/systems/dynamo/state.ts";
 import { formatVersionId, type Version } from "../../../../sim/systems/dynamo/versions.ts";
 import { DiskLosses } from "../../../checks/disk-losses.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import { readAcknowledged, type WrittenVersion } from "../acknowledged.ts";
 import { listHeld } from "../copies.ts";
 import { findCreatedVersion } from "../new-versions.ts";
@@ -24,7 +23,7 @@ interface AcknowledgedVersion extends WrittenVersion {
  * which versions it replaced.
  */
 export const dynamoAcknowledgedVersionsSurvive = defineInvariant({
-  name: toCheckId("dynamo-acknowledged-versions-survive"),
+  name: "dynamo-acknowledged-versions-survive",
   label: "acknowledged versions survive",
   aspect: "loss",
   violation: "acknowledged versions lost",

@@ -9,7 +9,6 @@ import {
 } from "../../../../sim/systems/dynamo/versions.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
 import type { Step } from "../../../contracts/property.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import { findCreatedVersion, findStoredVersion } from "../new-versions.ts";
 
 /**
@@ -19,7 +18,7 @@ import { findCreatedVersion, findStoredVersion } from "../new-versions.ts";
  * size limit may lack entries.
  */
 export const dynamoVectorClocksMatchContext = defineInvariant({
-  name: toCheckId("dynamo-vector-clocks-match-context"),
+  name: "dynamo-vector-clocks-match-context",
   label: "vector clocks match the read context",
   aspect: "other",
   violation: "a write got the wrong vector clock",

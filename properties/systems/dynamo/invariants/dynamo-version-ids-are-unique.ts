@@ -2,11 +2,10 @@ import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import { node } from "../../../../sim/systems/dynamo/node.ts";
 import { formatVersionId } from "../../../../sim/systems/dynamo/versions.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import { findStoredVersion } from "../new-versions.ts";
 
 export const dynamoVersionIdsAreUnique = defineInvariant({
-  name: toCheckId("dynamo-version-ids-are-unique"),
+  name: "dynamo-version-ids-are-unique",
   label: "version IDs are unique",
   aspect: "other",
   violation: "two writes got the same version",

@@ -8,7 +8,6 @@ import type { Config } from "../../../../sim/systems/dynamodb/config.ts";
 import { controlPlane } from "../../../../sim/systems/dynamodb/control-plane/control-plane.ts";
 import { hasFleet } from "../../../../sim/systems/dynamodb/control-plane/control-state.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import { differs, directions, exceeds } from "../admission/reference-bucket.ts";
 
 /**
@@ -17,7 +16,7 @@ import { differs, directions, exceeds } from "../admission/reference-bucket.ts";
  * that it gets in addition. All amounts are in units per second.
  */
 export const adaptiveCapacityFollowsDemand = defineInvariant({
-  name: toCheckId("adaptive-capacity-follows-demand"),
+  name: "adaptive-capacity-follows-demand",
   label: "adaptive capacity follows demand",
   aspect: "availability",
   violation: "adaptive capacity gave a table too much or too little",

@@ -7,7 +7,6 @@ import { storageNode } from "../../../../sim/systems/dynamodb/storage-node/stora
 import { getHostAddress } from "../../../../sim/systems/dynamodb/tables.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
 import { isMajority } from "../../../history-analysis/rules/majority.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import type { ReplicaView } from "../groups/replication-groups.ts";
 
 /**
@@ -16,7 +15,7 @@ import type { ReplicaView } from "../groups/replication-groups.ts";
  * invariant fails as soon as an election could do harm.
  */
 export const followersHonorLeases = defineInvariant({
-  name: toCheckId("followers-honor-leases"),
+  name: "followers-honor-leases",
   label: "followers honor leases",
   aspect: "other",
   violation: "a leader relied on a lease that followers had dropped",

@@ -7,7 +7,6 @@ import { storageNode } from "../../../../sim/systems/dynamodb/storage-node/stora
 import { getHostAddress, replicaOn } from "../../../../sim/systems/dynamodb/tables.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
 import type { World } from "../../../contracts/property.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import {
   type AdmissionEvent,
   type AdmissionRequest,
@@ -34,7 +33,7 @@ import { getCapacityDirection } from "../rules/request-price.ts";
  * token buckets (`NodeLedger`). A partition's share is its part of the table's capacity.
  */
 export const partitionsGetTheirAllocations = defineInvariant({
-  name: toCheckId("partitions-get-their-allocations"),
+  name: "partitions-get-their-allocations",
   label: "partitions get their allocations",
   aspect: "availability",
   violation: "a partition got more or less than its allocation",

@@ -13,7 +13,6 @@ import { replica } from "../../../../sim/systems/dynamodb/replication-group/repl
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
 import { isIndexTable } from "../../../../sim/systems/dynamodb/tables.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import type { ReplicaView } from "../groups/replication-groups.ts";
 import { formatEntryLocation } from "../indexes/entry-place.ts";
 import { computeExpectedEntry } from "../indexes/expected-entry.ts";
@@ -26,7 +25,7 @@ import { owns } from "../rules/key-range.ts";
  * that history checks leave out: eventually consistent reads, filters and indexes.
  */
 export const readsReturnCommittedItems = defineInvariant({
-  name: toCheckId("reads-return-committed-items"),
+  name: "reads-return-committed-items",
   label: "reads return committed items",
   aspect: "consistency",
   violation: "wrong read results",

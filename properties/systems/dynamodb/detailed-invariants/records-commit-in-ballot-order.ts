@@ -2,7 +2,6 @@ import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import type { LogRecord } from "../../../../sim/systems/dynamodb/messages/records.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import { getGroupName } from "../groups/replica-filters.ts";
 import { type LogCursors, readNewlyCommitted } from "../recorders/committed-records.ts";
 import { formatRequestLabel } from "../request-label.ts";
@@ -13,7 +12,7 @@ import { formatRequestLabel } from "../request-label.ts";
  * different predecessors, it can expose writes that never committed.
  */
 export const recordsCommitInBallotOrder = defineInvariant({
-  name: toCheckId("records-commit-in-ballot-order"),
+  name: "records-commit-in-ballot-order",
   label: "records commit in ballot order",
   aspect: "other",
   violation: "a record committed after one from a later leader",

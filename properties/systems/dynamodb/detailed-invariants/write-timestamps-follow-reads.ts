@@ -1,6 +1,5 @@
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import { withTransactions } from "../groups/replica-filters.ts";
 import { followCommitted } from "../recorders/committed-records.ts";
 
@@ -9,7 +8,7 @@ import { followCommitted } from "../recorders/committed-records.ts";
  * clocks, so once a replica's clock has been wrong, only reads of the same leader and ballot count.
  */
 export const writeTimestampsFollowReads = defineInvariant({
-  name: toCheckId("write-timestamps-follow-reads"),
+  name: "write-timestamps-follow-reads",
   label: "write timestamps follow reads",
   aspect: "other",
   violation: "a write was ordered before an earlier read",

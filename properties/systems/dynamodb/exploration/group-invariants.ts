@@ -14,7 +14,6 @@ import {
   type ReplicaState,
 } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
 import { isMajority } from "../../../history-analysis/rules/majority.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import type { GroupMemory } from "./group-memory.ts";
 
 /**
@@ -41,7 +40,7 @@ export const groupInvariants: readonly GroupInvariant[] = [
   { name: "one-leader-per-ballot", findViolation: checkOneLeaderPerBallot },
   { name: "lease-exclusion", findViolation: checkLeaseExclusion },
   { name: "logs-agree", findViolation: checkLogsAgree },
-  { name: toCheckId("commit-index-never-regresses"), findViolation: checkCommitPosition },
+  { name: "commit-index-never-regresses", findViolation: checkCommitPosition },
   { name: "leader-has-all-committed", findViolation: checkLeaderCompleteness },
   { name: "acknowledged-is-durable", findViolation: checkDurability },
   { name: "promises-are-kept", findViolation: checkPromises },

@@ -3,14 +3,13 @@ import { parseItemKey } from "../../../../sim/parts/items/primary-key.ts";
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
 import { isGlobal } from "../../../../sim/systems/dynamodb/tables.ts";
 import { defineFinalCheck } from "../../../contracts/property.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import { findNewestReplica, listReplicationGroups } from "../groups/replication-groups.ts";
 import { computeExpectedEntry } from "../indexes/expected-entry.ts";
 import { owns } from "../rules/key-range.ts";
 
 /** Sums the sizes of the items and of their entries in LSIs with projection ALL. */
 export const itemCollectionsWithinSizeLimit = defineFinalCheck({
-  name: toCheckId("item-collections-within-size-limit"),
+  name: "item-collections-within-size-limit",
   label: "item collections stay within the limit",
   aspect: "other",
   violation: "item collection above its size limit",

@@ -4,12 +4,11 @@ import { counted } from "../../../../sim/parts/text/counted.ts";
 import { type ArchivedSegment, archive } from "../../../../sim/systems/dynamodb/archive/archive.ts";
 import type { LogRecord } from "../../../../sim/systems/dynamodb/messages/records.ts";
 import { defineFinalCheck } from "../../../contracts/property.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import { listReplicationGroups, type ReplicaView } from "../groups/replication-groups.ts";
 
 /** Inspects the archived records one by one instead of relying on checksums. */
 export const logArchiveIsComplete = defineFinalCheck({
-  name: toCheckId("log-archive-is-complete"),
+  name: "log-archive-is-complete",
   label: "log archive is complete",
   aspect: "other",
   violation: "log archive incomplete",

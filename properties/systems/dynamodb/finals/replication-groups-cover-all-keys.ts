@@ -6,7 +6,6 @@ import { replica } from "../../../../sim/systems/dynamodb/replication-group/repl
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
 import { findFirstError } from "../../../contracts/invariant.ts";
 import { defineFinalCheck, type Finding, type World } from "../../../contracts/property.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import { type FleetGroup, listFleetGroups } from "../groups/fleet-groups.ts";
 
 /**
@@ -14,7 +13,7 @@ import { type FleetGroup, listFleetGroups } from "../groups/fleet-groups.ts";
  * must cover the table, and every member of a group must be running and hold the same items.
  */
 export const replicationGroupsCoverAllKeys = defineFinalCheck({
-  name: toCheckId("replication-groups-cover-all-keys"),
+  name: "replication-groups-cover-all-keys",
   label: "replication groups cover every key",
   aspect: "other",
   violation: "replication groups disagree about keys or members",

@@ -11,7 +11,6 @@ import type {
 } from "../../../../sim/systems/dynamodb/streams/consumer/state.ts";
 import type { StreamRecord } from "../../../../sim/systems/dynamodb/streams/messages.ts";
 import { defineFinalCheck, type World } from "../../../contracts/property.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import { findNewestReplica, listReplicationGroups } from "../groups/replication-groups.ts";
 import { listStoredShards } from "../groups/stored-shards.ts";
 
@@ -20,7 +19,7 @@ import { listStoredShards } from "../groups/stored-shards.ts";
  * have no event filter.
  */
 export const streamConsumersMatchTables = defineFinalCheck({
-  name: toCheckId("stream-consumers-match-tables"),
+  name: "stream-consumers-match-tables",
   label: "stream consumers match the table",
   aspect: "consistency",
   violation: "stream consumer does not match the table",

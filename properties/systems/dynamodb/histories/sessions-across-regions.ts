@@ -22,7 +22,6 @@ import {
   recordObservedVersion,
 } from "../../../history-analysis/known-versions.ts";
 import { getOperationItem } from "../../../history-analysis/possible-writes.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 
 /**
  * A set of customers. Each customer has one client in each of the `tenants`, and the number at the
@@ -38,7 +37,7 @@ const citation = "Terry et al., Session Guarantees for Weakly Consistent Replica
 /** Read your writes, and monotonic reads. */
 export const keepTheirReads = (customers: Customers): HistoryCheck =>
   defineHistoryCheck({
-    name: toCheckId(`${customers.name}-customers-reads-are-monotonic`),
+    name: `${customers.name}-customers-reads-are-monotonic`,
     label: `${customers.name} customers' reads are monotonic`,
     aspect: "staleness",
     violation: "reads went back in time",
@@ -51,7 +50,7 @@ export const keepTheirReads = (customers: Customers): HistoryCheck =>
 /** Monotonic writes and writes-follow-reads, checked in the Region that accepted the write. */
 export const keepTheirWrites = (customers: Customers): HistoryCheck =>
   defineHistoryCheck({
-    name: toCheckId(`${customers.name}-customers-writes-survive`),
+    name: `${customers.name}-customers-writes-survive`,
     label: `${customers.name} customers' writes survive`,
     aspect: "loss",
     violation: "writes overwritten by older values",

@@ -3,7 +3,6 @@ import { type Duration, toSeconds } from "../../../../sim/kernel/time.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import type { Throttle, ThrottlingReason } from "../../../../sim/systems/dynamodb/errors.ts";
 import { defineHistoryCheck, type HistoryCheck } from "../../../contracts/property.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 
 /**
  * The exception, throttling reasons and maximum latency expected of a case's throttled requests.
@@ -22,7 +21,7 @@ interface ExpectedThrottling {
  */
 export const throttlingErrorsAreCorrect = (expected: ExpectedThrottling): HistoryCheck =>
   defineHistoryCheck({
-    name: toCheckId("throttling-errors-are-correct"),
+    name: "throttling-errors-are-correct",
     label: "throttling errors are correct",
     aspect: "other",
     violation: "wrong or late throttling errors",

@@ -5,7 +5,6 @@ import { storageNode } from "../../../../sim/systems/dynamodb/storage-node/stora
 import type { TableSpec } from "../../../../sim/systems/dynamodb/tables.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
 import type { Step, World } from "../../../contracts/property.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import {
   type AdmissionEvent,
   type AdmissionRequest,
@@ -30,7 +29,7 @@ import { getCapacityDirection } from "../rules/request-price.ts";
  * of capacity, the highest capacity so far is the limit.
  */
 export const adaptiveCapacityBoostsEnd = defineInvariant({
-  name: toCheckId("adaptive-capacity-boosts-end"),
+  name: "adaptive-capacity-boosts-end",
   label: "adaptive capacity boosts end",
   aspect: "other",
   violation: "adaptive capacity kept a boost too long",

@@ -1,7 +1,6 @@
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import { storageNode } from "../../../../sim/systems/dynamodb/storage-node/storage-node.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import {
   type AdmissionEvent,
   admissionConditions,
@@ -32,7 +31,7 @@ import { getCapacityDirection } from "../rules/request-price.ts";
  * against its own token buckets.
  */
 export const burstsUseSpareCapacity = defineInvariant({
-  name: toCheckId("bursts-use-spare-capacity"),
+  name: "bursts-use-spare-capacity",
   label: "bursts use only spare capacity",
   aspect: "other",
   violation: "a partition burst on a full node",

@@ -1,6 +1,5 @@
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import { getGroupName } from "../groups/replica-filters.ts";
 
 /**
@@ -8,7 +7,7 @@ import { getGroupName } from "../groups/replica-filters.ts";
  * It never loses the committed records.
  */
 export const commitIndexNeverRegresses = defineInvariant({
-  name: toCheckId("commit-index-never-regresses"),
+  name: "commit-index-never-regresses",
   label: "commit position never regresses",
   aspect: "other",
   violation: "a replica lost its commit position",

@@ -1,6 +1,5 @@
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import { withIndexes } from "../groups/replica-filters.ts";
 import { shareEntries } from "../indexes/shared-entries.ts";
 import { commitSteps } from "../recorders/committed-records.ts";
@@ -10,7 +9,7 @@ import { commitSteps } from "../recorders/committed-records.ts";
  * are not checked here.
  */
 export const gsiEntriesMatchWrites = defineInvariant({
-  name: toCheckId("gsi-entries-match-writes"),
+  name: "gsi-entries-match-writes",
   label: "GSI entries match committed writes",
   aspect: "consistency",
   violation: "a GSI entry matches no write",

@@ -1,7 +1,6 @@
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { isGlobal } from "../../../../sim/systems/dynamodb/tables.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import { withIndexes } from "../groups/replica-filters.ts";
 
 /**
@@ -11,7 +10,7 @@ import { withIndexes } from "../groups/replica-filters.ts";
 const hashDigits = 32;
 
 export const itemCollectionsAreNeverSplit = defineInvariant({
-  name: toCheckId("item-collections-are-never-split"),
+  name: "item-collections-are-never-split",
   label: "item collections are never split",
   aspect: "other",
   violation: "an item collection was split",

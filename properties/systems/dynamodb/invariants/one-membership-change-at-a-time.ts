@@ -5,7 +5,6 @@ import { counted } from "../../../../sim/parts/text/counted.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import { getGroupName } from "../groups/replica-filters.ts";
 
 /**
@@ -14,7 +13,7 @@ import { getGroupName } from "../groups/replica-filters.ts";
  * own first, because it may not know of its predecessor's last change.
  */
 export const oneMembershipChangeAtATime = defineInvariant({
-  name: toCheckId("one-membership-change-at-a-time"),
+  name: "one-membership-change-at-a-time",
   label: "one membership change at a time",
   aspect: "other",
   violation: "membership changes overlapped",

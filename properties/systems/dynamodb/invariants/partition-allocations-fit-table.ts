@@ -5,7 +5,6 @@ import { storageNode } from "../../../../sim/systems/dynamodb/storage-node/stora
 import type { TableSpec } from "../../../../sim/systems/dynamodb/tables.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
 import type { World } from "../../../contracts/property.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import {
   type AdmissionEvent,
   admissionSteps,
@@ -30,7 +29,7 @@ import { getCapacityDirection } from "../rules/request-price.ts";
  * from when the last node does.
  */
 export const partitionAllocationsFitTable = defineInvariant({
-  name: toCheckId("partition-allocations-fit-table"),
+  name: "partition-allocations-fit-table",
   label: "partition allocations fit the table",
   aspect: "other",
   violation: "partitions served more than the table's capacity",

@@ -8,7 +8,6 @@ import type { PartitionShards } from "../../../../sim/systems/dynamodb/streams/s
 import { streamServer } from "../../../../sim/systems/dynamodb/streams/stream-server.ts";
 import { defineInvariant, findFirstError } from "../../../contracts/invariant.ts";
 import type { World } from "../../../contracts/property.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import { withStream } from "../groups/replica-filters.ts";
 import {
   commitSteps,
@@ -24,7 +23,7 @@ import { readInitialItems } from "../recorders/initial-items.ts";
  * `shardsByPartition` map each partition to its shards.
  */
 export const streamHasEachChangeOnce = defineInvariant({
-  name: toCheckId("stream-has-each-change-once"),
+  name: "stream-has-each-change-once",
   label: "stream has each change once",
   aspect: "consistency",
   violation: "stream does not match the table's changes",

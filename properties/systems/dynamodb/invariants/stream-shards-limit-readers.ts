@@ -4,11 +4,10 @@ import { streamConsumer } from "../../../../sim/systems/dynamodb/streams/consume
 import type { ConsumerSpec } from "../../../../sim/systems/dynamodb/streams/consumer/spec.ts";
 import { streamServer } from "../../../../sim/systems/dynamodb/streams/stream-server.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 
 /** Counts the readers that a shard served within one second. Global table replicators do not count. */
 export const streamShardsLimitReaders = defineInvariant({
-  name: toCheckId("stream-shards-limit-readers"),
+  name: "stream-shards-limit-readers",
   label: "stream shards limit their readers",
   aspect: "other",
   violation: "a stream shard served too many readers",

@@ -11,7 +11,6 @@ import { storageNode } from "../../../../sim/systems/dynamodb/storage-node/stora
 import type { TableSpec } from "../../../../sim/systems/dynamodb/tables.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
 import type { Step, World } from "../../../contracts/property.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import {
   type AdmissionEvent,
   admissionSteps,
@@ -39,7 +38,7 @@ import { getCapacityDirection } from "../rules/request-price.ts";
  * valid until they expire.
  */
 export const tablesWithinCapacity = defineInvariant({
-  name: toCheckId("tables-within-capacity"),
+  name: "tables-within-capacity",
   label: "tables stay within capacity",
   aspect: "other",
   violation: "a table served more than its capacity",

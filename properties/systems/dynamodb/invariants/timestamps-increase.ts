@@ -1,6 +1,5 @@
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import { withTransactions } from "../groups/replica-filters.ts";
 import { commitSteps, followCommitted } from "../recorders/committed-records.ts";
 
@@ -10,7 +9,7 @@ import { commitSteps, followCommitted } from "../recorders/committed-records.ts"
  * timestamp in `extras.stamp` and a delete in `deleteStamp`.
  */
 export const timestampsIncrease = defineInvariant({
-  name: toCheckId("timestamps-increase"),
+  name: "timestamps-increase",
   label: "item timestamps increase",
   aspect: "other",
   violation: "an item's timestamp went back",

@@ -1,11 +1,10 @@
 import { toMs } from "../../../../sim/kernel/time.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import { defineFinalCheck } from "../../../contracts/property.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import { getMetadataFleet, isFinding } from "./fleet-metrics.ts";
 
 export const metadataServingRequiresALease = defineFinalCheck({
-  name: toCheckId("metadata-serving-requires-a-lease"),
+  name: "metadata-serving-requires-a-lease",
   label: "servers stop when their leases expire",
   aspect: "other",
   violation: "a server kept serving without a lease",

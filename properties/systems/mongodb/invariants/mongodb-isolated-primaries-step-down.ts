@@ -2,14 +2,13 @@ import type { Address } from "../../../../sim/kernel/role.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import { member } from "../../../../sim/systems/mongodb/member.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 
 /**
  * Tracks when each member last heard from each other member. Both direct and forwarded messages
  * count, and so does a secondary's report that a member is alive, as on a real server.
  */
 export const mongodbIsolatedPrimariesStepDown = defineInvariant({
-  name: toCheckId("mongodb-isolated-primaries-step-down"),
+  name: "mongodb-isolated-primaries-step-down",
   label: "isolated primaries step down",
   aspect: "other",
   violation: "an isolated primary did not step down",

@@ -1,12 +1,11 @@
 import { member } from "../../../../sim/systems/mongodb/member.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import { readAcknowledged } from "../acknowledged.ts";
 import { type EntryName, formatOpTime, getEntryName, toOpTime } from "../entry-times.ts";
 import { type OplogTree, trackOplogs } from "../oplog-tree.ts";
 
 export const mongodbMajorityWritesSurvive = defineInvariant({
-  name: toCheckId("mongodb-majority-writes-survive"),
+  name: "mongodb-majority-writes-survive",
   label: "majority writes survive",
   aspect: "loss",
   violation: "majority-committed writes lost",

@@ -2,11 +2,10 @@ import type { Address } from "../../../../sim/kernel/role.ts";
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import { member } from "../../../../sim/systems/mongodb/member.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import { getReplicaSetName } from "../entry-times.ts";
 
 export const mongodbOnePrimaryPerTerm = defineInvariant({
-  name: toCheckId("mongodb-one-primary-per-term"),
+  name: "mongodb-one-primary-per-term",
   label: "one primary per term",
   aspect: "consistency",
   violation: "two primaries in one term",

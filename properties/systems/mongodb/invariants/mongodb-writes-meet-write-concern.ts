@@ -2,7 +2,6 @@ import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import { member } from "../../../../sim/systems/mongodb/member.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import { readAcknowledged, responseKinds } from "../acknowledged.ts";
 import { formatOpTime } from "../entry-times.ts";
 import { oplogFields, trackOplogs } from "../oplog-tree.ts";
@@ -11,7 +10,7 @@ import { satisfiesWriteConcern } from "../rules/write-concern.ts";
 
 /** Checks what members have stored, not what they have reported to the primary. */
 export const mongodbWritesMeetWriteConcern = defineInvariant({
-  name: toCheckId("mongodb-writes-meet-write-concern"),
+  name: "mongodb-writes-meet-write-concern",
   label: "writes reach their write concern",
   aspect: "other",
   violation: "writes acknowledged by too few members",

@@ -1,9 +1,8 @@
 import { server } from "../../../../sim/systems/relational/server.ts";
 import { defineFinalCheck } from "../../../contracts/property.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 
 export const relationalIndexesMatchTables = defineFinalCheck({
-  name: toCheckId("relational-indexes-match-tables"),
+  name: "relational-indexes-match-tables",
   label: "indexes match their tables",
   aspect: "consistency",
   violation: "index does not match the table",

@@ -7,7 +7,6 @@ import type { ServerState } from "../../../../sim/systems/relational/state.ts";
 import { listDurableRecords } from "../../../checks/durable-records.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
 import type { Step } from "../../../contracts/property.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import { type Acknowledged, readAcknowledged, type ServerStep } from "../acknowledged.ts";
 import { formatWalPosition, getLsn, toWalPosition } from "../log-positions.ts";
 import { satisfiesCommitLevel } from "../rules/commit-level.ts";
@@ -19,7 +18,7 @@ import { isManagedByPatroni, SyncKeyHistory } from "../sync-keys.ts";
  * they reported to the primary.
  */
 export const relationalCommitsMeetDurabilityLevel = defineInvariant({
-  name: toCheckId("relational-commits-meet-durability-level"),
+  name: "relational-commits-meet-durability-level",
   label: "commits reach their durability level",
   aspect: "other",
   violation: "commits acknowledged before they were durable",

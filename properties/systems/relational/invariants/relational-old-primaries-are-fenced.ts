@@ -1,10 +1,9 @@
 import { server } from "../../../../sim/systems/relational/server.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 
 /** Checks the responses that servers send, not which server believes that it is the primary. */
 export const relationalOldPrimariesAreFenced = defineInvariant({
-  name: toCheckId("relational-old-primaries-are-fenced"),
+  name: "relational-old-primaries-are-fenced",
   label: "old primaries are fenced",
   aspect: "consistency",
   violation: "an old primary kept serving",

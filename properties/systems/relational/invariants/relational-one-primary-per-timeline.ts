@@ -1,10 +1,9 @@
 import type { Address } from "../../../../sim/kernel/role.ts";
 import { server } from "../../../../sim/systems/relational/server.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 
 export const relationalOnePrimaryPerTimeline = defineInvariant({
-  name: toCheckId("relational-one-primary-per-timeline"),
+  name: "relational-one-primary-per-timeline",
   label: "one primary per timeline",
   aspect: "consistency",
   violation: "two primaries on one timeline",

@@ -1,13 +1,12 @@
 import { recordAt } from "../../../../sim/parts/replication/replicated-log.ts";
 import { server } from "../../../../sim/systems/relational/server.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
-import { toCheckId } from "../../../results/check-aliases.ts";
 import { readAcknowledged } from "../acknowledged.ts";
 import { formatWalPosition, getLsn, toWalPosition } from "../log-positions.ts";
 import { trackSemiSyncFallback } from "../semi-sync.ts";
 
 export const relationalSynchronousCommitsSurvive = defineInvariant({
-  name: toCheckId("relational-synchronous-commits-survive"),
+  name: "relational-synchronous-commits-survive",
   label: "synchronous commits survive",
   aspect: "loss",
   violation: "synchronous commits lost",

@@ -3,7 +3,6 @@
  * that preceded them.
  */
 
-import { toCheckId } from "../../../../properties/results/check-aliases.ts";
 import type { PropertyResult } from "../../../../properties/results/run-result.ts";
 import type { Operation } from "../../../../sim/client/history.ts";
 import { createFaultStep } from "./fault-step.ts";
@@ -27,23 +26,17 @@ const limits = { operations: 4, steps: 8 };
 const titles = new Map([
   ["acknowledged-writes-survive", "How an acknowledged write was lost"],
   ["linearizable", "How clients saw results that fit no single order"],
-  [toCheckId("log-order-is-linearizable"), "How the log came to disagree with what clients saw"],
+  ["log-order-is-linearizable", "How the log came to disagree with what clients saw"],
   ["no-stale-reads", "How a read missed an acknowledged write"],
   ["no-stale-rows-in-queries", "How an index query returned an outdated item"],
-  [
-    toCheckId("eventual-reads-are-monotonic"),
-    "How a client read an older value than it had already seen",
-  ],
-  [
-    toCheckId("index-reads-are-monotonic"),
-    "How a client read an older index entry than it had already seen",
-  ],
+  ["eventual-reads-are-monotonic", "How a client read an older value than it had already seen"],
+  ["index-reads-are-monotonic", "How a client read an older index entry than it had already seen"],
   ["eventual-reads-are-causal", "How a client saw an effect without its cause"],
-  [toCheckId("set-removals-survive"), "How a removed item came back"],
-  [toCheckId("set-additions-survive"), "How an added item disappeared"],
+  ["set-removals-survive", "How a removed item came back"],
+  ["set-additions-survive", "How an added item disappeared"],
   ["transactions-serializable", "How transactions produced a result that no serial order explains"],
-  [toCheckId("total-balance-is-constant"), "How a read saw only part of a transfer"],
-  [toCheckId("timed-out-writes-are-absent"), "How a write took effect without an acknowledgment"],
+  ["total-balance-is-constant", "How a read saw only part of a transfer"],
+  ["timed-out-writes-are-absent", "How a write took effect without an acknowledgment"],
   ["timed-out-writes-do-nothing", "How a write that timed out took effect"],
   ["all-served", "Why a request was not served"],
 ]);

@@ -17,9 +17,8 @@ import {
 } from "../../../../properties/outcome/fact-text.ts";
 import { capitalize } from "../../../../properties/outcome/findings.ts";
 import { listViolations } from "../../../../properties/outcome/violations.ts";
-import { isSameCheck } from "../../../../properties/results/check-aliases.ts";
+import { createNameResolver } from "../../../../properties/results/check-aliases.ts";
 import type { Measure } from "../../../../properties/results/measure.ts";
-import { getMetrics } from "../../../../properties/results/metric-aliases.ts";
 import type { Topic } from "../../../../properties/results/outcome-result.ts";
 import type { CaseResult } from "../../../../properties/results/run-result.ts";
 import { joinWithAnd } from "../../../../sim/faults/fault-formatting.ts";
@@ -258,10 +257,12 @@ function createCaseFigures(answeredCase: AnsweredCase) {
     if (topic !== undefined) statedTopics.add(topic);
     return value ?? placeholder;
   };
-  const readMetric = (name: string): Measure => {
-    if (!Object.hasOwn(getMetrics(result), name)) unknownNames.add(name);
+  const resolve = createNameResolver([result]);
+  const readMetric = (given: string): Measure => {
+    const name = resolve(given);
+    if (!Object.hasOwn(result.measures, name)) unknownNames.add(name);
     return requireValue(
-      getMetrics(result)[name],
+      result.measures[name],
       { value: 0, unit: "count" },
       findMetricRecord(name)?.states,
     );
@@ -295,11 +296,12 @@ function createCaseFigures(answeredCase: AnsweredCase) {
       return shareText(requireValue(share, 0));
     },
     setting: (name) => requireValue(findSettingValue(result.settings ?? [], name), ""),
-    finding(name, ifHeld) {
-      const violation = listViolations(result).find(({ check }) => isSameCheck(check.name, name));
-      if (!result.properties.some((each) => isSameCheck(each.name, name))) unknownNames.add(name);
+    finding(given, ifHeld) {
+      const name = resolve(given);
+      const violation = listViolations(result).find(({ check }) => check.name === name);
+      if (!result.properties.some((each) => each.name === name)) unknownNames.add(name);
       const hasHeld = result.properties.some(
-        (each) => isSameCheck(each.name, name) && each.verdict === "holds",
+        (each) => each.name === name && each.verdict === "holds",
       );
       return requireValue(violation?.text ?? (hasHeld ? ifHeld : undefined), "", violation?.aspect);
     },
@@ -315,8 +317,9 @@ function callAnswerFunction(
   let isMissing = false;
   const findCase = (name: string | undefined) =>
     cases[name === undefined ? 0 : findCaseIndex(cases, name)];
+  const resolve = createNameResolver(cases);
   const findMetric = (metric: string, name: string | undefined) =>
-    getMetrics(findCase(name) ?? { measures: {} })[metric];
+    findCase(name)?.measures[resolve(metric)];
   const format = (
     metric: string,
     name: string | undefined,

@@ -15,7 +15,6 @@ import { fillInDeadline } from "../../../../properties/metrics/metric-labels.ts"
 import { toMetrics, withNamedZeros } from "../../../../properties/metrics/metric-values.ts";
 import { computeStaleness } from "../../../../properties/metrics/staleness/curves.ts";
 import type { CaseFacts } from "../../../../properties/results/case-facts.ts";
-import { getMetrics, withReleasedNames } from "../../../../properties/results/metric-aliases.ts";
 import type { CaseResult, RunEvidence } from "../../../../properties/results/run-result.ts";
 import type { SkippedCheck } from "../../../../properties/results/verdict.ts";
 import { type History, isWrite } from "../../../../sim/client/history.ts";
@@ -147,12 +146,7 @@ export function measureHistory(
     simulation,
     assembled,
     observers.history,
-    [
-      measureSides(sideFacts),
-      withReleasedNames(availability.metrics),
-      copyMetrics,
-      ...getSystemMetrics(),
-    ],
+    [measureSides(sideFacts), availability.metrics, copyMetrics, ...getSystemMetrics()],
     staleness.metrics,
     observers.leaders,
     observers.unsent.count(history),
@@ -262,7 +256,7 @@ export function buildCaseResult(
   } satisfies CaseResult;
   // A stopped run counts its pending requests as timeouts, and has no final reads.
   Object.defineProperty(result, "metrics", {
-    value: stopped ? {} : toMetrics(getMetrics(result), metricScope),
+    value: stopped ? {} : toMetrics(result.measures, metricScope),
   });
   const { recorders } = observers;
   // After a counter was reset, equal values no longer identify its lost updates.

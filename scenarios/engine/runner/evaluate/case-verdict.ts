@@ -22,7 +22,6 @@ import {
 } from "../../../../properties/contracts/property.ts";
 import { checkLimit } from "../../../../properties/metrics/staleness/stale-shares.ts";
 import { noteWaiting } from "../../../../properties/outcome/waiting-limits.ts";
-import { findBreakReason } from "../../../../properties/results/check-aliases.ts";
 import type { Measures } from "../../../../properties/results/measure.ts";
 import type { PropertyResult } from "../../../../properties/results/run-result.ts";
 import type { SkippedCheck, Verdict } from "../../../../properties/results/verdict.ts";
@@ -32,6 +31,7 @@ import { isServed, mayWrite } from "../../../../sim/client/request-classes.ts";
 import type { InvariantViolation } from "../../../../sim/kernel/assert.ts";
 import type { World } from "../../../../sim/kernel/observer.ts";
 import { readField } from "../../../../sim/parts/settings/released-fields.ts";
+import { findBreakReason } from "../../expectation.ts";
 import { decideExpectation, getChange } from "../../overrides/expectation-rule.ts";
 import { isValidForPrefix } from "../../overrides/shorten-scenario.ts";
 import type { Case, Expectation } from "../../scenario.ts";

@@ -2,9 +2,8 @@
 
 import type { Finding, Property } from "../../../../properties/contracts/property.ts";
 import { stripKeyHashes } from "../../../../properties/recorders/readable-keys.ts";
-import { toReleasedMetric } from "../../../../properties/results/metric-aliases.ts";
 import type { PropertyResult } from "../../../../properties/results/run-result.ts";
-import type { CheckDescription, ComparedValue } from "../../../../properties/results/verdict.ts";
+import type { CheckDescription } from "../../../../properties/results/verdict.ts";
 import { removeInternalIds } from "../../source-text.ts";
 
 export function toPropertyResult(
@@ -42,7 +41,7 @@ export function toPropertyResult(
     ...(count !== undefined && { count }),
     ...(anomaly !== undefined && { anomaly }),
     ...(finding.limit && { limit: finding.limit }),
-    ...(finding.compared && { compared: withReleasedMetrics(finding.compared) }),
+    ...(finding.compared && { compared: finding.compared }),
     ...(finding.lateBy !== undefined && { lateBy: finding.lateBy }),
     ...(finding.isIncomplete && { isIncomplete: true }),
   };
@@ -75,10 +74,3 @@ export function orderByCause(rows: readonly PropertyResult[]): readonly Property
     .sort((one, other) => distance(one) - distance(other) || time(one) - time(other));
   return [...failures, ...rows.filter((row) => !isUnexpectedFailure(row))];
 }
-
-/** Stored results have only the released names of metrics. */
-const withReleasedMetrics = ({ metric, ratioOf, ...rest }: ComparedValue): ComparedValue => ({
-  ...rest,
-  ...(metric && { metric: toReleasedMetric(metric) }),
-  ...(ratioOf && { ratioOf: toReleasedMetric(ratioOf) }),
-});

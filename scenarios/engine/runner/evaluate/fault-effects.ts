@@ -2,7 +2,6 @@
 
 import { listLossyDisks } from "../../../../properties/checks/exemptions/disk-exemptions.ts";
 import type { CaseFacts } from "../../../../properties/results/case-facts.ts";
-import { getMetrics } from "../../../../properties/results/metric-aliases.ts";
 import type { CaseResult, RunResult } from "../../../../properties/results/run-result.ts";
 import { worstVerdict } from "../../../../properties/results/verdict.ts";
 import { endOfWorkload } from "../../../../sim/faults/fault-interval.ts";
@@ -185,6 +184,6 @@ export function skipFaultGuards<Result extends Pick<RunResult, "cases">>(run: Re
 /** The result is changed in place, because a copy would lack its `metrics`. */
 export function replaceChecks(result: CaseResult, properties: CaseResult["properties"]): void {
   const checked = { properties, verdict: worstVerdict(properties.map(expectationVerdict)) };
-  const sentence = result.sentence && summarizeCase(checked, getMetrics(result), {}, result.facts);
+  const sentence = result.sentence && summarizeCase(checked, result.measures, {}, result.facts);
   Object.assign(result, checked, { sentence });
 }

@@ -2,7 +2,6 @@
 
 import { describeIdenticalRun } from "../../../../properties/outcome/identical-runs.ts";
 import { getCaseLabel } from "../../../../properties/results/lead.ts";
-import { getMetrics } from "../../../../properties/results/metric-aliases.ts";
 import type { CaseResult, IdenticalRun } from "../../../../properties/results/run-result.ts";
 import { canonicalText } from "../../../../sim/kernel/trace/canonical-text.ts";
 import { toStandardSettings } from "../../../../sim/parts/settings/setting.ts";
@@ -53,7 +52,7 @@ export function markIdenticalCases(
   const finished = results.map((result, index) => ({
     label: getCaseLabel(run, result),
     fingerprint: result.fingerprint,
-    results: [getMetrics(result), inputs[index]!.capacity],
+    results: [result.measures, inputs[index]!.capacity],
     settings: Object.fromEntries(
       toStandardSettings(result.settings).map(({ name, value }) => [name, value]),
     ),

@@ -9,13 +9,8 @@ import { getCaseFacts } from "../../../../properties/facts/stored-facts.ts";
 import { isControlRun } from "../../../../properties/facts/violated-checks.ts";
 import { isColumnName } from "../../../../properties/outcome/case-cells.ts";
 import { describeCaseOutcome, tonesBySeverity } from "../../../../properties/outcome/outcome.ts";
-import {
-  getCheckName,
-  isSameCheck,
-  toCheckId,
-} from "../../../../properties/results/check-aliases.ts";
+import { createNameResolver } from "../../../../properties/results/check-aliases.ts";
 import { type Lead, leadPictures } from "../../../../properties/results/lead.ts";
-import { getMetrics, toStandardMetric } from "../../../../properties/results/metric-aliases.ts";
 import type { CaseResult, RunResult } from "../../../../properties/results/run-result.ts";
 import { validateOptions } from "../../../../sim/parts/settings/options.ts";
 import { findNearestName, suggestNearest } from "../../../../sim/parts/text/nearest.ts";
@@ -35,23 +30,12 @@ export function resolveLead(
   return { ...rest, cases: contrast === undefined ? [main] : [main, contrast] };
 }
 
-/** Returns a function that spells a metric or a check as these results do. */
-export function createKeyFinder(cases: readonly CaseResult[]): (names: string) => string {
-  const keys = cases.flatMap(({ name, measures, properties }) => [
-    name,
-    ...Object.keys(measures),
-    ...properties.map((each) => each.name),
-  ]);
-  return (names) =>
-    `${names}`.replace(/[^|]+/g, (name) => (keys.includes(name) ? name : toCheckId(name)));
-}
-
-function withResultKeys(lead: Lead, cases: readonly CaseResult[]): Lead {
-  const findKey = createKeyFinder(cases);
-  const labels = Object.entries(lead.labels ?? {}).map(([name, label]) => [findKey(name), label]);
+function resolveNames(lead: Lead, cases: readonly CaseResult[]): Lead {
+  const resolve = createNameResolver(cases);
+  const labels = Object.entries(lead.labels ?? {}).map(([name, label]) => [resolve(name), label]);
   return {
     ...lead,
-    ...(lead.metrics && { metrics: lead.metrics.map(findKey) }),
+    ...(lead.metrics && { metrics: lead.metrics.map(resolve) }),
     ...(lead.labels && { labels: Object.fromEntries(labels) }),
   };
 }
@@ -64,7 +48,7 @@ function addSystemLabels(
 ): Lead | undefined {
   const labels = scenario.cases
     .flatMap(({ system }) => Object.entries(getSystemChecks(system).headline?.names ?? {}))
-    .filter(([name]) => cases.some((each) => Object.hasOwn(getMetrics(each), name)));
+    .filter(([name]) => cases.some((each) => Object.hasOwn(each.measures, name)));
   // A scenario file's system is labeled as the file spells it, such as "postgres:local".
   for (const [index, { column }] of scenario.cases.entries())
     if (column !== undefined) labels.push([cases[index]!.name, column.name]);
@@ -81,7 +65,7 @@ export function chooseLead(
   scenario: Pick<Scenario, "lead" | "cases">,
   cases: readonly CaseResult[],
 ): Lead | undefined {
-  const given = scenario.lead && withResultKeys(resolveLead(scenario.lead, cases), cases);
+  const given = scenario.lead && resolveNames(resolveLead(scenario.lead, cases), cases);
   const lead = addSystemLabels(given, scenario, cases);
   if (scenario.lead?.cases !== undefined || cases.length < 2) return lead;
   const isScenarioFile = scenario.cases.every(({ column }) => column !== undefined);
@@ -128,8 +112,8 @@ export function listUnknownLeadNames(
   answer?: Scenario["answer"],
 ): readonly string[] {
   const metrics = cases.flatMap((each) => [
-    ...Object.keys(getMetrics(each)),
-    ...each.properties.map(({ name }) => getCheckName(name)),
+    ...Object.keys(each.measures),
+    ...each.properties.map(({ name }) => name),
   ]);
   const labels = Object.keys(lead?.labels ?? {}).filter(
     (name) => !cases.some((each) => isNamed(each, name)),
@@ -138,17 +122,16 @@ export function listUnknownLeadNames(
   const parts = hasParts(answer) ? [answer.outcome ?? [], answer.result, answer.cause ?? []] : [];
   const answerNames = renderParts(parts.flat(), cases).unknownNames;
   return [...new Set([...names, ...answerNames])]
-    .filter((name) => !isColumnName(name) && !metrics.some((each) => isSameCheck(each, name)))
-    .map((stored) => {
-      const name = toStandardMetric(stored);
+    .filter((name) => !isColumnName(name) && !metrics.includes(name))
+    .map((name) => {
       // Some metrics exist only for each Region, tenant or phase.
       const nearest =
         metrics.find((each) => each.endsWith(`.${name}`)) ?? findNearestName(name, metrics);
       const hint =
         nearest === undefined ? "--verbose lists the metrics" : `did you mean ${nearest}?`;
-      const fileKey = labels.includes(stored) ? "labels" : "metrics";
+      const fileKey = labels.includes(name) ? "labels" : "metrics";
       const key = descriptionHash === undefined ? "lead" : fileKey;
-      return `"${name}" in ${names.includes(stored) ? key : "answer"} is not a metric, check or case of this run: ${hint}`;
+      return `"${name}" in ${names.includes(name) ? key : "answer"} is not a metric, check or case of this run: ${hint}`;
     });
 }
 

@@ -10,7 +10,6 @@ import {
   describeSurvivors,
 } from "../../../../properties/outcome/fact-text.ts";
 import type { CaseFacts } from "../../../../properties/results/case-facts.ts";
-import { getCheckName } from "../../../../properties/results/check-aliases.ts";
 import { isAllowedFailure, quoteCheckLabel } from "../../../../properties/results/lead.ts";
 import type { Measure } from "../../../../properties/results/measure.ts";
 import type { PropertyResult } from "../../../../properties/results/run-result.ts";
@@ -36,7 +35,7 @@ export function summarizeCase(
   );
   if (unmet !== undefined && verdict === "broken")
     return endSentence(
-      `${nameCheck(unmet)}${nameCheck(unmet) === getCheckName(unmet.name) ? "" : " fails"}: ${unmet.reason}`,
+      `${nameCheck(unmet)}${nameCheck(unmet) === unmet.name ? "" : " fails"}: ${unmet.reason}`,
     );
   if (unmet?.name === finishesWithinEventLimit.name) {
     return endSentence(`The run stopped early, so its result is unknown: ${unmet.reason}`);

@@ -7,11 +7,6 @@ import { computeRequestMetrics } from "../../../../properties/metrics/request-me
 import type { HistoryRecorder } from "../../../../properties/recorders/history-recorder.ts";
 import type { LeadershipRecorder } from "../../../../properties/recorders/leadership-recorder.ts";
 import type { Measure, Measures } from "../../../../properties/results/measure.ts";
-import {
-  toReleasedMetric,
-  withBothNames,
-  withReleasedNames,
-} from "../../../../properties/results/metric-aliases.ts";
 import type { History } from "../../../../sim/client/history.ts";
 import type { Traffic } from "../../../../sim/kernel/observer.ts";
 import type { Simulation } from "../../../../sim/kernel/simulation.ts";
@@ -61,8 +56,8 @@ const countSentDuring = ({ operations }: History, faults: Assembled["faults"]): 
   ).length;
 
 /**
- * Returns the common metrics merged with `systemMetrics`, under the keys that results have, and
- * facts about requests and leaders. The last parameter is the traffic at the end of the workload.
+ * Returns the common metrics merged with `systemMetrics`, and facts about requests and leaders.
+ * The last parameter is the traffic at the end of the workload.
  */
 export function measureCase(
   { world, now }: Simulation,
@@ -94,12 +89,12 @@ export function measureCase(
     loadEnds: Math.min(at(loadEnds), now) as SimTime,
   });
   const leadership = leaders?.summarize();
-  const released = withReleasedNames({
+  const all: Record<string, Measure> = {
     ...commonMetrics,
     ...computeRequestMetrics(history),
     ...(leadership && { failovers: { value: leadership.failovers, unit: "count" } }),
-  });
-  const all: Record<string, Measure> = Object.assign({}, released, ...systemMetrics);
+  };
+  Object.assign(all, ...systemMetrics);
   // Each unchecked write may be lost too.
   const { acknowledged, readBack } = assessDurability(history);
   if (readBack < acknowledged) {
@@ -114,14 +109,13 @@ export function measureCase(
   const { total = 0 } = facts.requests ?? {};
   const { unobserved = 0 } = unsent;
   for (const name of unobserved > 0 ? servedShares : []) {
-    const share = all[toReleasedMetric(name)];
+    const share = all[name];
     if (share === undefined) continue;
     const unknown =
       unobserved /
       (unobserved + (name.endsWith("DuringFaults") ? countSentDuring(history, faults) : total));
     const lower = share.value * (1 - unknown);
-    all[toReleasedMetric(name)] = { ...share, lower, upper: Math.min(1, lower + unknown) };
+    all[name] = { ...share, lower, upper: Math.min(1, lower + unknown) };
   }
-  const measures = withBothNames(all);
-  return { measures, outages, facts: { ...facts, ...(leadership && { leadership }) } };
+  return { measures: all, outages, facts: { ...facts, ...(leadership && { leadership }) } };
 }

@@ -12,8 +12,6 @@ import type { Finding, Property } from "../../../../properties/contracts/propert
 import { explainWeakLevel } from "../../../../properties/contracts/read-checks.ts";
 import type { SystemChecks } from "../../../../properties/contracts/system-checks.ts";
 import { findStaleShare } from "../../../../properties/metrics/staleness/stale-shares.ts";
-import { getCheckName } from "../../../../properties/results/check-aliases.ts";
-import { toStandardMetric } from "../../../../properties/results/metric-aliases.ts";
 import { isWeak, type Operation } from "../../../../sim/client/history.ts";
 import { isViolatedBefore } from "./exemption-start.ts";
 
@@ -124,16 +122,15 @@ export function deriveStandings(
   }
 
   return (check, finding) => {
-    const name = getCheckName(check.name);
+    const { name } = check;
     if (check.kind === "invariant")
       return (
         explainInvariant(name, finding?.at) ??
         (finding?.verdict === "holds" ? unguaranteed.get(name) : undefined)
       );
-    const ofMetric =
-      check.upperLimit !== undefined && unguaranteed.get(toStandardMetric(check.metric ?? ""));
+    const ofMetric = check.upperLimit !== undefined && unguaranteed.get(check.metric ?? "");
     if (ofMetric) return ofMetric;
-    const found = findGuarantee(check.name);
+    const found = findGuarantee(name);
     const isAsDeclared = [found?.check, found?.guarantee.property, linearizable].includes(check);
     if (found && finding && isAsDeclared)
       return finding.verdict === "broken" ? findExemption(found, finding) : explain(found);

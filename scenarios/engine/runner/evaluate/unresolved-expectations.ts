@@ -2,8 +2,6 @@
 
 import type { Property } from "../../../../properties/contracts/property.ts";
 import { findMetricRecord } from "../../../../properties/metrics/metric-labels.ts";
-import { toCheckId } from "../../../../properties/results/check-aliases.ts";
-import { toStandardMetric } from "../../../../properties/results/metric-aliases.ts";
 import { type History, isWrite } from "../../../../sim/client/history.ts";
 import { isThrottled, mayWrite } from "../../../../sim/client/request-classes.ts";
 import { isUserTable } from "../../case-demand.ts";
@@ -37,11 +35,11 @@ export function guardUnresolvedTable(
 /** Consistency and durability hold with any table, and the guard only requires one response. */
 function listEffects(check: Property): readonly TableEffect[] {
   if (check.kind === "invariant" || check.name === "serves-requests") return [];
-  if (check.kind === "sometimes" || check.name === toCheckId("throttling-errors-are-correct"))
+  if (check.kind === "sometimes" || check.name === "throttling-errors-are-correct")
     return ["requests"];
   if (check.kind !== "figure")
     return check.isNumeric || check.aspect === "availability" ? ["requests"] : [];
-  const metric = findMetricRecord(toStandardMetric(check.metric?.split(".").at(-1) ?? ""));
+  const metric = findMetricRecord(check.metric?.split(".").at(-1) ?? "");
   if (metric?.isDamage) return [];
   if (metric?.unit === "dollars") return ["requests", "prices"];
   return metric?.needs === "stream" || metric?.needs === "ttl"

@@ -4,7 +4,6 @@
  */
 
 import { linearizable } from "../../../../properties/checks/histories/linearizable.ts";
-import { getCheckName } from "../../../../properties/results/check-aliases.ts";
 import type { AnyCall } from "../../../../sim/client/call.ts";
 import type { Driver } from "../../../../sim/client/driver.ts";
 import { hasDefaultReads } from "../../../../sim/client/workload/default-reads.ts";
@@ -16,7 +15,7 @@ import type { ClientGroup } from "./client-placement.ts";
 const checksOfStrongReads = /\bstrong(-reads|[A-Z])|^(queries-are-correct|scans-are-complete)$/;
 
 const examinesOnlyStrongReads = ({ property }: Expectation): boolean =>
-  property === linearizable || checksOfStrongReads.test(getCheckName(property.name));
+  property === linearizable || checksOfStrongReads.test(property.name);
 
 /**
  * A test that is only about strong reads states their level, and this returns its first check. Any
@@ -60,7 +59,7 @@ export function applyReadPreference(
     return warn(`${preference} has no effect, because no request reads outside a transaction`);
   const cause =
     check !== undefined && groups.some(isOpen)
-      ? `${getCheckName(check)} needs strongly consistent reads`
+      ? `${check} needs strongly consistent reads`
       : "all reads are strongly consistent";
   return warn(`${preference} has no effect, because ${cause}, which only the primary serves`);
 }

@@ -11,7 +11,6 @@ import {
   recordWindow,
   type WindowRecorder,
 } from "../../../../properties/recorders/window-recorder.ts";
-import { getCheckName } from "../../../../properties/results/check-aliases.ts";
 import type { StatusInterval } from "../../../../properties/results/diagram-data.ts";
 import type { PropertyResult } from "../../../../properties/results/run-result.ts";
 import { isWrite, type Operation } from "../../../../sim/client/history.ts";
@@ -85,7 +84,7 @@ function chooseIntervals(
   const failure = broken.find(({ expected }) => expected === "holds") ?? broken[0];
   if (failure?.at !== undefined) {
     const before = failure.at - findIntervalStart(failure.operations, failure.at, load);
-    const title = `${getCheckName(failure.name)} fails`;
+    const title = `${failure.name} fails`;
     const interval = intervalAround(failure.at, before, aroundFailure.after, title);
     chosen.push({ ...interval, request: failure.operations.at(-1) });
   }

@@ -2,15 +2,15 @@
 export const admissionBugs = {
   "spent-tokens-given-back": {
     mistake: "Global admission control treats all tokens that a router held as unspent.",
-    caughtBy: "tokens-within-capacity",
+    caughtBy: "tables-within-capacity",
   },
   "bucket-full-after-restart": {
     mistake: "A restarted global admission control server gives every table a full token bucket.",
-    caughtBy: "tokens-within-capacity",
+    caughtBy: "tables-within-capacity",
   },
   "gac-ignores-other-routers": {
     mistake: "Global admission control grants each router the table's entire capacity.",
-    caughtBy: "tokens-within-capacity",
+    caughtBy: "tables-within-capacity",
   },
   "debt-forgotten": {
     mistake: "A read that is larger than estimated is not charged for the difference.",
@@ -18,22 +18,22 @@ export const admissionBugs = {
   },
   "burst-without-node-check": {
     mistake: "A partition bursts although its storage node has no spare capacity.",
-    caughtBy: "bursts-have-room",
+    caughtBy: "bursts-use-spare-capacity",
   },
   "rates-of-the-beginning-after-a-restart": {
     mistake:
       "A restarted global admission control server uses the table's initial capacity until the control plane repeats its updates.",
-    caughtBy: "tokens-within-capacity",
+    caughtBy: "tables-within-capacity",
   },
   "split-keeps-the-whole-share": {
     mistake:
       "With static allocation, both halves of a split partition keep the parent's full share.",
-    caughtBy: "shares-within-table",
+    caughtBy: "partition-allocations-fit-table",
   },
   "boost-never-lowered": {
     mistake:
       "Adaptive capacity never lowers a boost, even when the table exceeds its provisioned total.",
-    caughtBy: "boosts-are-lowered",
+    caughtBy: "adaptive-capacity-boosts-end",
   },
   "reads-charged-to-writes": {
     mistake: "A partition's reads are charged to its write token bucket.",

@@ -19,7 +19,7 @@ export const healingBugs = {
   },
   "two-changes-at-once": {
     mistake: "A leader starts another membership change before the previous one is committed.",
-    caughtBy: "one-change-at-a-time",
+    caughtBy: "one-membership-change-at-a-time",
   },
   "copy-without-the-tail": {
     mistake:
@@ -33,6 +33,6 @@ export const healingBugs = {
   "archive-without-checking": {
     mistake:
       "An archiving agent resumes from its own last position and ignores what other replicas have archived since.",
-    caughtBy: "archive-is-whole",
+    caughtBy: "log-archive-is-complete",
   },
 } as const satisfies Record<string, { mistake: string; caughtBy: string }>;

@@ -17,11 +17,11 @@ export const splitBugs = {
   "copy-goes-past-a-split": {
     mistake:
       "A replica that skips a split by installing a snapshot does not host the child partition.",
-    caughtBy: "groups-are-whole",
+    caughtBy: "replication-groups-cover-all-keys",
   },
   "split-in-the-middle-of-the-range": {
     mistake:
       "A split for throughput divides the key range in the middle instead of according to the traffic.",
-    caughtBy: "splits-help",
+    caughtBy: "splits-raise-throughput",
   },
 } as const satisfies Record<string, { mistake: string; caughtBy: string }>;

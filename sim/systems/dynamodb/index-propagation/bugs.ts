@@ -12,7 +12,7 @@ export const indexBugs = {
   },
   "index-shows-uncommitted": {
     mistake: "The leader sends logged writes to indexes before they are committed.",
-    caughtBy: "index-shows-what-was-written",
+    caughtBy: "gsi-entries-match-writes",
   },
   "index-followed-when-sent": {
     mistake:
@@ -30,7 +30,7 @@ export const indexBugs = {
   },
   "sparse-items-in-the-index": {
     mistake: "An item that lacks the index key attribute still gets an index entry.",
-    caughtBy: "index-shows-what-was-written",
+    caughtBy: "gsi-entries-match-writes",
   },
   "backfill-forgets-what-it-had": {
     mistake: "Backfilled index entries do not record which write they came from.",
@@ -38,11 +38,11 @@ export const indexBugs = {
   },
   "collection-grows-on": {
     mistake: "A table with LSIs accepts writes that grow an item collection beyond its size limit.",
-    caughtBy: "collections-within-limit",
+    caughtBy: "item-collections-within-size-limit",
   },
   "split-inside-a-collection": {
     mistake: "A partition with LSIs is split between two items that have the same partition key.",
-    caughtBy: "collections-stay-whole",
+    caughtBy: "item-collections-are-never-split",
   },
   "index-waits-for-all-replicas": {
     mistake: "The leader sends a committed change to a GSI only after every replica has stored it.",

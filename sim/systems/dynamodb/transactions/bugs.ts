@@ -2,7 +2,7 @@
 export const transactionBugs = {
   "commit-without-prepare": {
     mistake: "The coordinator commits every item immediately, without a prepare phase.",
-    caughtBy: "sums-are-constant",
+    caughtBy: "total-balance-is-constant",
   },
   "answers-before-commit": {
     mistake:
@@ -26,16 +26,16 @@ export const transactionBugs = {
   "stamp-not-checked": {
     mistake:
       "A transaction can prepare an item even if the item's last write has a later timestamp.",
-    caughtBy: "stamps-rise",
+    caughtBy: "timestamps-increase",
   },
   "delete-stamp-not-checked": {
     mistake:
       "A transaction can prepare a missing item even if the item was deleted at a later timestamp.",
-    caughtBy: "stamps-rise",
+    caughtBy: "timestamps-increase",
   },
   "reads-once": {
     mistake: "A read transaction responds after its first round, without reading the items again.",
-    caughtBy: "sums-are-constant",
+    caughtBy: "total-balance-is-constant",
   },
   "readers-leave-no-stamp": {
     mistake:
@@ -59,7 +59,7 @@ export const transactionBugs = {
   "last-to-end-wins": {
     mistake:
       "If several transactions have prepared an item, the last to finish wins instead of the one with the latest timestamp.",
-    caughtBy: "stamps-rise",
+    caughtBy: "timestamps-increase",
   },
   "half-a-transaction-inherited": {
     mistake: "A new leader does not finish a partially logged single-partition transaction.",

@@ -1,0 +1,32 @@
+import test from "ava";
+import { formatCaseName } from "../../scenarios/engine/runner/prepare/prepare.ts";
+import { scenarioFiles } from "../../scenarios/test/baselines/scenario-names.test-helper.ts";
+import { caseAliases } from "./case-aliases.ts";
+import { toStandardCase, toStandardQuotedCase } from "./case-names.ts";
+
+for (const [scenario, stored, standard] of [
+  ["gray-failure-of-a-leader", "dynamodb, asking off", "dynamodb, without pre-vote"],
+  ["fuzz:gray-failure-of-a-leader", "dynamodb, asking off", "dynamodb, without pre-vote"],
+  ["a-burst-on-saved-capacity", "dynamodb, nothing is kept", "dynamodb, no burst capacity"],
+  ["storage-node-failures", "dynamo", "dynamo, Dynamo (leaderless)"],
+  ["billing", "dynamodb, 1x, in two bursts", "dynamodb, steady traffic moved into two bursts"],
+  ["mine.yaml", "dynamodb, asking off", "dynamodb, asking off"],
+] as const)
+  test(`the stored case "${stored}" of ${scenario} is "${standard}"`, (t) => {
+    t.is(toStandardCase(scenario, stored), standard);
+  });
+
+test("a check that quotes another case gets that case's present name", (t) => {
+  t.is(
+    toStandardQuotedCase("billing", 'cost at most 2 times that of "1x"'),
+    'cost at most 2 times that of "steady traffic"',
+  );
+});
+
+test("every old name leads to a case of its scenario [check]", async (t) => {
+  for (const [name, aliases] of Object.entries(caseAliases)) {
+    const { cases } = (await import(scenarioFiles.get(name)!.href)).default;
+    const own = cases.map(formatCaseName).map((each: string) => each.replace(/^.*?, /, ""));
+    for (const standard of Object.values(aliases)) t.true(own.includes(standard), standard);
+  }
+});

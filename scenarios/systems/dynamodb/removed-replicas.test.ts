@@ -1,5 +1,4 @@
 import test from "ava";
-import { toCheckId } from "../../../properties/results/check-aliases.ts";
 import { fuzzScenario } from "../../engine/fuzz/fuzz-scenario.ts";
 import { simulate } from "../../engine/testing/simulate.ts";
 import { fuzzGenerators } from "../registry/fuzz-generators.ts";
@@ -14,7 +13,7 @@ for (const [subject, seed, check] of [
     const { verdict, cases } = simulate(scenario, { seed });
     t.is(verdict, "holds");
     t.like(
-      cases[0]!.properties.find(({ name }) => name === toCheckId(check)),
+      cases[0]!.properties.find(({ name }) => name === check),
       { verdict: "holds" },
     );
   });

@@ -100,9 +100,12 @@ test("with several cases, the summary compares the scenario's metrics", (t) => {
   const recording = sampleDrift("broken");
   const cases = recording.cases.map((one, index) => ({
     ...one,
-    result: { ...one.result, measures: { servingOverlap: { value: index * 250_000, unit: "µs" } } },
+    result: {
+      ...one.result,
+      measures: { splitBrainDuration: { value: index * 250_000, unit: "µs" } },
+    },
   }));
-  const figures = ["servingOverlap", "none such"];
+  const figures = ["splitBrainDuration", "none such"];
   const result = { ...recording.result, figures, cases: cases.map((each) => each.result) };
   const page = renderReport({ ...recording, result, cases });
   const [, picture = ""] = / id="cases"([\s\S]*?)<\/table>/.exec(page) ?? [];

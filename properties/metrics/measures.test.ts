@@ -96,7 +96,7 @@ test("metrics describe the client history in ms and exclude final reads", (t) =>
   });
   t.is(measures.longestOutage?.unit, "ms");
   t.false("eventualReadAttempts" in measures);
-  t.false("staleShare" in measures);
+  t.false("staleEventualReadShare" in measures);
 });
 
 test("a request is served if one of its attempts succeeds or fails its condition", (t) => {

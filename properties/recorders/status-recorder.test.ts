@@ -25,7 +25,7 @@ const measureLeaderOverlap = (statuses: readonly StatusInterval[]): number => {
 test("a partitioned leader is no longer shown as leader after its lease expires [slow]", (t) => {
   const { postures: statuses, result } = record({});
   t.is(measureLeaderOverlap(statuses), 0);
-  t.is(result.measures.servingOverlap?.value, 0);
+  t.is(result.measures.splitBrainDuration?.value, 0);
   const over = statuses.find(({ as }) => as === "lease over");
   t.is(over?.role, "storage-a");
   t.true(statuses.some(({ as, from }) => as === "leader" && from >= over!.from));
@@ -37,7 +37,7 @@ test("a leader that serves reads without a lease is shown with its expired lease
   const successor = statuses.find(({ as, role }) => as === "leader" && role !== over.role)!;
   const overlap = over.until - successor.from;
   t.true(over.from <= successor.from && overlap > 8_000_000);
-  t.true(Math.abs(result.measures.servingOverlap!.value - overlap) < 1_000);
+  t.true(Math.abs(result.measures.splitBrainDuration!.value - overlap) < 1_000);
 });
 
 test("a table with 24 replicas keeps the statuses of the groups that a crash affects [slow]", async (t) => {

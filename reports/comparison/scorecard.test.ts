@@ -140,7 +140,7 @@ test("a failed check of the outage's length is not a violation of consistency", 
 
 test("throttling and GSI lag have cells only in the rows that measured them", (t) => {
   const { rows } = score(
-    createSystem({ availability: 0.02, throttledOverall: 0.98, indexLagP50: 10 }),
+    createSystem({ availability: 0.02, throttledRequestShare: 0.98, indexLagP50: 10 }),
     createSystem({ availability: 1 }),
   );
   t.deepEqual(
@@ -153,7 +153,7 @@ test("throttling and GSI lag have cells only in the rows that measured them", (t
 });
 
 test("stale index reads and conflicts between Regions are shown, with what a database lacks", (t) => {
-  t.deepEqual(listTexts(createSystem({ indexUnlikeOwnWrites: 1, writeConflicts: 2 })), [
+  t.deepEqual(listTexts(createSystem({ indexOwnWriteMissRate: 1, writeConflicts: 2 })), [
     "Stale reads",
     "2 writes overwritten by another Region",
   ]);

@@ -62,7 +62,7 @@ const countStale = (text: string): number =>
 
 test("rolled-back writes are marked inside the network partition [slow]", (t) => {
   for (const [scenario, name] of [
-    [githubOutage, "acknowledgedThrownAway"],
+    [githubOutage, "acknowledgedRolledBack"],
     [writeConcerns, "acknowledgedRolledBack"],
   ] as const) {
     const { text, metric, impact } = draw(scenario, "availability");

@@ -63,10 +63,10 @@ test("the rows show the latency of queries and the stream records that were not 
     queryLatencyP50: ms(2),
     queryLatencyP99: ms(3),
     queryLatencyMax: ms(4),
-    streamApplied: count(62),
+    streamRecordsApplied: count(62),
     streamBacklog: count(880),
     streamBacklogAge: ms(16_400),
-    streamDiscarded: count(10),
+    streamRecordsDiscarded: count(10),
   };
   const rows = listRows({}, { measures });
   t.is(rows.at(-1), "query page latency: p50 2 ms, p99 3 ms, max 4 ms");

@@ -57,7 +57,7 @@ test("skipped checks are counted by cause, except a durability check whose loss 
   const skipped = [
     { name: "acknowledged-writes-survive", cause: "not-guaranteed", reason: "" },
     { name: "linearizable", cause: "not-guaranteed", reason: "" },
-    { name: "queries-agree", cause: "nothing-to-check", reason: "" },
+    { name: "queries-are-correct", cause: "nothing-to-check", reason: "" },
   ];
   const summarize = (checked: number): string =>
     summarizeChecks(

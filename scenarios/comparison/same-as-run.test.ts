@@ -41,7 +41,7 @@ duration: 18s`;
 
 test("a comparison starts with the table's items [slow]", async (t) => {
   const { first } = await runBoth(t, largeItems);
-  t.true(first.throttledOverall! > 0.5, "about 73 RCU of reads do not fit into 20");
+  t.true(first.throttledRequestShare! > 0.5, "about 73 RCU of reads do not fit into 20");
 });
 
 test("a read-modify-write that fails at its read is part of a write outage [slow]", async (t) => {
@@ -57,7 +57,7 @@ test("replayed requests keep the initial items and the request mix [slow]", asyn
     t.is(column.sentRequests, undefined);
     return column.figures;
   };
-  t.true((await replay(largeItems)).throttledOverall!.value > 0.5);
+  t.true((await replay(largeItems)).throttledRequestShare!.value > 0.5);
   t.true((await replay(routerCrash)).longestOutage!.value > 9_500);
 });
 
@@ -82,7 +82,7 @@ test("both commands count the reads that miss another Region's write [slow]", as
     `systems: [dynamodb]
 table: { wcu: 200, regions: [us-east-1, us-west-2] }
 workload: { rate: 20/s, keys: 3, writes: 50% }
-expect: { metrics: { staleShare: { max: 2% } } }`,
+expect: { metrics: { staleEventualReadShare: { max: 2% } } }`,
   );
   t.true(first.staleReads! > 0.1 && first.staleReads! < 0.25);
   t.like(comparison.systems[0], { broken: [], expectations: [{ verdict: "broken" }] });
@@ -107,7 +107,7 @@ expect:
   metrics:
     staleReads: { max: 0% }
     availability: { min: 100% }
-    throttledOverall: { max: 0% }
+    throttledRequestShare: { max: 0% }
     bytesPerOperation: { min: 900 }
     divergentKeysAtEnd: { max: 0 }`,
   );

@@ -70,10 +70,10 @@ test("queries and scans of a GSI read its preloaded entries", (t) => {
   const load = { index: "gsi", itemBytes: 4_096, keys: uniformKeys({ keys: 8 }) };
   // Each of the 10 sort keys has 8 items, and an eventually consistent read of 4 KB is 0.5 RCU.
   const queried = runTable(t, table, { ...load, requests: { mix: { query: 1 } } });
-  t.is(queried.metrics.queryUnitsEach, 4);
+  t.is(queried.metrics.rcuPerQuery, 4);
   const keysOnly = { indexes: [gsi({ projection: "keys-only" })] };
   const scanned = runTable(t, keysOnly, { ...load, requests: { mix: { scan: 1 } } });
-  t.true(scanned.metrics.scanUnitsEach! <= 2, "8 whole items would be at least 4 RCU");
+  t.true(scanned.metrics.rcuPerScan! <= 2, "8 whole items would be at least 4 RCU");
 });
 
 test("queries of a GSI use its own read capacity", (t) => {
@@ -92,7 +92,7 @@ test("a strongly consistent query reads an LSI", (t) => {
     reads: "strong",
     requests: { mix: { query: 1, put: 1 } },
   } as const;
-  t.is(runTable(t, { sortKey: "sk", indexes: [lsi] }, load).metrics.queryUnitsEach, 10);
+  t.is(runTable(t, { sortKey: "sk", indexes: [lsi] }, load).metrics.rcuPerQuery, 10);
 });
 
 test("--index is rejected if it cannot apply", (t) => {

@@ -19,14 +19,14 @@ for (const kilobytes of [390, 40]) {
     const { metrics } = runTable(t, { capacity: provisioned(5) }, { ...load, length: seconds(40) });
     // Each of the three routers can overdraw by its credit of 100 units and one request.
     t.true(metrics.acknowledged! * kilobytes <= 5 * 45 + 3 * (100 + kilobytes));
-    t.true(metrics.requestsRefused! > 10);
+    t.true(metrics.requestsRejected! > 10);
   });
 }
 
 test("a table of 5 RCU throttles scans", (t) => {
   const load = { requests: { mix: { scan: 1 } }, itemBytes: 100_000, rate: perSecond(1) };
   const { metrics } = runTable(t, { capacity: provisioned(5) }, { ...load, length: seconds(10) });
-  t.true(metrics.requestsRefused! > 0);
+  t.true(metrics.requestsRejected! > 0);
   t.true(metrics.scanPages! <= 6);
 });
 
@@ -102,7 +102,7 @@ test("a run waits for a slow function, so the stream lag covers every record", (
   const changes = { consumerProcessingTime: "200ms" };
   const { metrics } = runTable(t, { stream, reader: { batch: 1 } }, load, { changes });
   t.is(metrics.streamBacklog, undefined);
-  t.is(metrics.streamApplied, metrics.acknowledged);
+  t.is(metrics.streamRecordsApplied, metrics.acknowledged);
   t.true(metrics.streamLagP99! > 15_000);
 });
 
@@ -110,12 +110,12 @@ test("records behind a failing one are waiting, or discarded without retries", (
   const load = { writes: 1, keys: keys(5) };
   const stuck = runTable(t, { stream, reader: { poison: "key-1" } }, load).metrics;
   const dropped = runTable(t, { stream, reader: { poison: "key-1", retries: 0 } }, load).metrics;
-  t.true(stuck.streamBacklog! > 0 && dropped.streamDiscarded! > 0);
+  t.true(stuck.streamBacklog! > 0 && dropped.streamRecordsDiscarded! > 0);
   t.true(stuck.streamBacklogAge! > 7_000);
-  t.deepEqual([stuck.streamDiscarded, dropped.streamBacklog], [undefined, undefined]);
+  t.deepEqual([stuck.streamRecordsDiscarded, dropped.streamBacklog], [undefined, undefined]);
   t.is(
-    stuck.streamApplied! + stuck.streamBacklog!,
-    dropped.streamApplied! + dropped.streamDiscarded!,
+    stuck.streamRecordsApplied! + stuck.streamBacklog!,
+    dropped.streamRecordsApplied! + dropped.streamRecordsDiscarded!,
   );
 });
 
@@ -123,7 +123,7 @@ test("a batching window gathers more than one response", (t) => {
   const load = { writes: 1, keys: keys(1), itemBytes: 20_480, length: seconds(10) };
   const { metrics } = runTable(t, { stream, reader: { batch: 1_000, window: seconds(5) } }, load);
   t.is(metrics.streamBacklog, undefined);
-  t.is(metrics.streamReplayed, 0);
+  t.is(metrics.streamRecordsAppliedTwice, 0);
   t.true(metrics.streamLagP99! < 7_000, `${metrics.streamLagP99}`);
 });
 
@@ -137,7 +137,7 @@ for (const changes of [{ "client.sdk": "botocore-1.43" }, { "client.adaptive": "
       return runTable(t, { capacity }, load, { changes }).metrics;
     };
     const [short, padded] = [outcome(2.001), outcome(90)];
-    t.is(short.requestsUnanswered, undefined);
+    t.is(short.requestsWithUnknownOutcome, undefined);
     t.true(short.writeLatencyMax! > 5_000);
     t.true(Math.abs(short.requestsServed! - padded.requestsServed!) < 0.05);
   });
@@ -150,7 +150,7 @@ test("a scan that is under way when the workload ends reads all of its pages", (
     {},
     { ...load, rate: perSecond(4_000), length: seconds(0.001) },
   );
-  t.is(metrics.scanItemsEach, 40);
+  t.is(metrics.itemsPerScan, 40);
   t.regex(result.sentence, /^(\d+) of \1 requests served/);
 });
 

@@ -15,7 +15,7 @@ function reads(sockets: string) {
   const value = (name: string): number => measures[name]?.value ?? 0;
   return {
     served: value("requestsServed"),
-    waited: value("waitedForSocket"),
+    waited: value("connectionPoolWaits"),
     median: value("eventualReadLatencyP50"),
   };
 }

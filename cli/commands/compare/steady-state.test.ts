@@ -14,9 +14,9 @@ duration: 6s`);
   const [dynamodb, cassandra] = comparison.systems.map(({ figures }) => figures);
   // The old leader serves reads until its 2 s lease ends, which is before the last quarter.
   t.true(dynamodb!.readAvailabilityMinority!.value > 0.5);
-  t.is(dynamodb!.readAvailabilityMinorityLate!.value, 0);
-  t.is(dynamodb!.writeAvailabilityMajorityLate!.value, 1);
-  t.true(cassandra!.readAvailabilityMinorityLate!.value > 0.5);
+  t.is(dynamodb!.readAvailabilityMinoritySteadyState!.value, 0);
+  t.is(dynamodb!.writeAvailabilityMajoritySteadyState!.value, 1);
+  t.true(cassandra!.readAvailabilityMinoritySteadyState!.value > 0.5);
   t.like(createScorecard(comparison).rows, [
     { name: "dynamodb (CP)" },
     { name: "cassandra:ONE (AP)" },

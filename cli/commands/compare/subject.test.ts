@@ -40,7 +40,7 @@ test("promoting a lagging standby loses the writes that the scenario's own run l
     "compare lagging-standby-failover --systems postgres:local",
   );
   const { cases } = await runAsJson(t, "run lagging-standby-failover");
-  const lost = cases[0].measures.acknowledgedThrownAway.value;
+  const lost = cases[0].measures.acknowledgedRolledBack.value;
   t.true(lost > 100);
   t.is(systems["postgres:local"].acknowledgedRolledBack, lost);
   t.is(extendedBy, undefined);

@@ -22,11 +22,11 @@ test("dynamodb throttles a hot key, which is no outage, and dynamodb-partition d
     t,
     `compare healthy-day ${hotKey} --systems dynamodb,dynamodb-partition`,
   );
-  const { throttledOverall, longestOutage, setup } = systems.dynamodb;
-  t.true(throttledOverall > 0.55 && throttledOverall < 0.75, `${throttledOverall}`);
+  const { throttledRequestShare, longestOutage, setup } = systems.dynamodb;
+  t.true(throttledRequestShare > 0.55 && throttledRequestShare < 0.75, `${throttledRequestShare}`);
   t.true(longestOutage < 500);
   t.regex(setup.notes[0], /^an on-demand table with as many partitions as the workload needs/);
-  t.like(systems["dynamodb-partition"], { availability: 1, throttledOverall: undefined });
+  t.like(systems["dynamodb-partition"], { availability: 1, throttledRequestShare: undefined });
   const { cases } = await runAsJson(t, `run healthy-day ${hotKey} --system dynamodb`);
   t.true(cases[0].measures.requestsThrottled.value > 300);
 });
@@ -40,7 +40,7 @@ test("throttled requests do not lower the availability during a fault [slow]", a
     duration: "8s",
   });
   t.is(question, "Is it throttled?");
-  t.true(systems.dynamodb.throttledOverall > 0.5);
+  t.true(systems.dynamodb.throttledRequestShare > 0.5);
   t.true(systems.dynamodb.availabilityDuringFaults > 0.95);
 });
 
@@ -178,7 +178,7 @@ test("my-table compares the user's table, from flags or from a file [slow]", asy
   };
   for (const flags of ["--wcu 5 --rcu 5", "--table f.json"]) {
     const { systems, replay } = await runAsJson(t, `${line} ${flags}`, { Table: table });
-    t.true(systems.dynamodb.throttledOverall > 0.8, flags);
+    t.true(systems.dynamodb.throttledRequestShare > 0.8, flags);
     t.regex(systems.dynamodb.setup.notes[0], /^the provisioned table /);
     t.like(systems["postgres:on"], {
       availability: 1,

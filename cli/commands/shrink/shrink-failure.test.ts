@@ -13,9 +13,9 @@ import { operation } from "./script-schemas.ts";
 import { shrinkFailure } from "./shrink-failure.ts";
 
 for (const [database, bug, property] of [
-  ["dynamodb", "stream-shows-uncommitted", "stream-is-exact"],
-  ["dynamo", "context-ignored", "dynamo-writes-descend-from-what-was-read"],
-  ["cassandra", "answer-one-short", "cassandra-writes-reach-their-level"],
+  ["dynamodb", "stream-shows-uncommitted", "stream-has-each-change-once"],
+  ["dynamo", "context-ignored", "dynamo-vector-clocks-match-context"],
+  ["cassandra", "answer-one-short", "cassandra-writes-meet-consistency-level"],
   ["mongodb", "transactions-overwrite-what-is-newer", "transactions-serializable"],
   ["relational", "half-a-commit-is-replayed", "relational-servers-converge"],
 ] as const) {

@@ -274,7 +274,7 @@ test("a function with a batching window is invoked less often [slow]", async (t)
     return JSON.parse(run.out).cases[0].measures;
   };
   const [soon, late] = [await measuresWith("batch=100"), await measuresWith("window=1s")];
-  t.is(soon.streamApplied.value, late.streamApplied.value);
+  t.is(soon.streamRecordsApplied.value, late.streamRecordsApplied.value);
   t.true(late.streamFunctionCalls.value < soon.streamFunctionCalls.value / 2);
   t.true(late.streamLagP50.value > soon.streamLagP50.value);
   const lanes = [
@@ -305,5 +305,5 @@ test("auto scaling raises a throttled table to its maximum capacity [slow]", asy
   const { out } = await createTestCli(t)
     .with({ scenarios })
     .type("run", "my-table", "--seed", "1", ...workload, ...settings, "--json", "--no-report");
-  t.is(JSON.parse(out).cases[0].measures.writeUnitsBought.value, 2);
+  t.is(JSON.parse(out).cases[0].measures.provisionedWcu.value, 2);
 });

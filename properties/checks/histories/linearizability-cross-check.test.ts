@@ -15,7 +15,7 @@ const claimsBroken: Finding = { verdict: "broken", checked: 2, reason: "k has no
 
 test("two checkers that agree give two rows with the same verdict", (t) => {
   const opinion = opinionOn(fine);
-  t.is(opinion?.property.name, "linearizable-in-the-log");
+  t.is(opinion?.property.name, "log-order-is-linearizable");
   t.is(opinion?.finding.verdict, "holds");
 });
 
@@ -27,7 +27,7 @@ test("a violation that clients cannot detect is reported as such", (t) => {
 
 test("a failed search despite a valid log order is reported as a checker bug", (t) => {
   const opinion = opinionOn(fine, claimsBroken);
-  t.is(opinion?.property.name, "judges-agree");
+  t.is(opinion?.property.name, "linearizability-checkers-agree");
   t.is(opinion?.finding.verdict, "broken");
   t.regex(opinion?.finding.reason ?? "", /a bug in Quorate's checkers or recorder/);
 });

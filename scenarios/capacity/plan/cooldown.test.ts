@@ -73,7 +73,7 @@ test("the event simulation applies the same cooldown [slow]", (t) => {
       record: false,
     }).recording;
     t.is(result.verdict, "holds");
-    return result.cases[0]!.measures.writeUnitsBought!.value;
+    return result.cases[0]!.measures.provisionedWcu!.value;
   };
   t.is(findFinalCapacity(0, twoDrops), 2);
   t.true(findFinalCapacity(600, twoDrops) >= 16);

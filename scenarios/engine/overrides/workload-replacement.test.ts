@@ -15,7 +15,7 @@ const asked = (scenario: Scenario) =>
   );
 
 test("replacing the workload drops checks of specific numbers, coverage marks and times", (t) => {
-  t.deepEqual(new Set(asked(billing)), new Set(["units-counted-equal-units-computed"]));
+  t.deepEqual(new Set(asked(billing)), new Set(["consumed-capacity-is-correct"]));
   t.deepEqual(asked(leaderZoneOutage), [
     "acknowledged-writes-survive",
     "linearizable",

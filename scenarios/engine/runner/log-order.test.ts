@@ -11,10 +11,10 @@ const record = (scenario: Scenario) =>
 test("both linearizability checkers examine every operation and agree [slow]", (t) => {
   const { result, cases } = record({ ...oneLeader, cases: oneLeader.cases.slice(0, 1) });
   const rows = new Map(result.cases[0]!.properties.map((row) => [row.name, row]));
-  const [searched, logged] = [rows.get("linearizable"), rows.get("linearizable-in-the-log")];
+  const [searched, logged] = [rows.get("linearizable"), rows.get("log-order-is-linearizable")];
   t.is(logged?.verdict, "holds");
   t.is(logged?.checked, searched?.checked);
-  t.false(rows.has("judges-agree"));
+  t.false(rows.has("linearizability-checkers-agree"));
   const doubts = cases[0]!.operations.filter(
     ({ kind, outcome }) => kind !== "get" && outcome === "info",
   );

@@ -48,8 +48,8 @@ test("a stopped run is unknown wherever it stopped, and has no outage after that
 
 test("a read that finds no item after a delete is not stale [slow]", (t) => {
   const { measures } = runScenario(aRecordedDay, plain).recording.result.cases[0]!;
-  t.true(measures.eventualReadOk!.value > 100);
-  t.is(measures.staleShare?.value, 0);
+  t.true(measures.eventualReadAttemptsServed!.value > 100);
+  t.is(measures.staleEventualReadShare?.value, 0);
 });
 
 test("the log position of every write is recorded even if the log is truncated every few writes [slow]", (t) => {

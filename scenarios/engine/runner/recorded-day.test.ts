@@ -28,7 +28,7 @@ for (const { name, lines, requests } of shapes) {
     t.is(measures.requests?.value, requests);
     t.is(measures.requestsServed?.value, 1);
     // The log's keys are partition keys, so they spread over all partitions.
-    t.is(measures.writePartitions?.value, 4);
+    t.is(measures.partitionsWritten?.value, 4);
   });
 }
 

@@ -85,13 +85,13 @@ test("scans, and queries over time-sortable and random IDs, match what was writt
     }),
     tenant("mill", { mix, sort: inSequence, queries: { wants: { kind: "up-to", count: 40 } } }),
   ]);
-  const { "queries-agree": queries, linearizable: order, ...rest } = verdicts(done);
+  const { "queries-are-correct": queries, linearizable: order, ...rest } = verdicts(done);
   t.is(queries, "holds");
   t.is(order, "holds");
-  t.is(rest["units-counted-equal-units-computed"], "holds");
+  t.is(rest["consumed-capacity-is-correct"], "holds");
   t.is(rest["acknowledged-writes-survive"], "holds");
-  t.true(done.measures.queryPagesEach!.value > 3, "long queries take several pages");
-  t.is(done.measures.predictedUnits?.value, done.measures.units?.value);
+  t.true(done.measures.pagesPerQuery!.value > 3, "long queries take several pages");
+  t.is(done.measures.predictedCapacityUnits?.value, done.measures.units?.value);
   const later = done.operations.find(({ range }) => range?.pageOf !== undefined);
   const first = done.operations.find(({ request }) => request === later?.range?.pageOf);
   t.is(first?.kind, later?.kind);
@@ -124,7 +124,7 @@ test("the newest orders, and the orders of the last second, each take one short 
       queries: { wants: { kind: "last", within: ms(200) } },
     }),
   ]);
-  t.is(verdicts(done)["queries-agree"], "holds");
+  t.is(verdicts(done)["queries-are-correct"], "holds");
   const late = done.operations.filter(
     ({ kind, invoked }) => kind === "query" && invoked > 5_000_000,
   );

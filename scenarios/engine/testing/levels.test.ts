@@ -63,11 +63,11 @@ test("requests carry the level's name, and weak levels are checked against their
   const asked = quorum.operations.filter(({ phase }) => phase === "load");
   t.true(asked.every(({ consistency }) => consistency === "QUORUM"));
   t.is(quorum.verdict, "holds");
-  t.true(quorum.measures.strongReadOk!.value > 50);
+  t.true(quorum.measures.strongReadAttemptsServed!.value > 50);
   const one = run("ONE");
   t.is(one.verdict, "unknown", "weak reads neither violate nor confirm linearizability");
-  t.is(one.measures.strongReadOk, undefined);
-  t.true(one.measures.eventualReadOk!.value > 50);
+  t.is(one.measures.strongReadAttemptsServed, undefined);
+  t.true(one.measures.eventualReadAttemptsServed!.value > 50);
 });
 
 test("a weak write may become visible late without violating its guarantee", (t) => {

@@ -52,8 +52,8 @@ test("the latency of throttled requests includes their retries, and rejections a
   const value = (name: string) => measures[name]!.value;
   t.true(value("writeAttemptLatencyMax") < 20);
   t.true(value("writeLatencyMax") > 1_000);
-  t.true(value("writeWaitServedOrNotMax") >= value("writeLatencyMax"));
-  const refused = value("requestsRefused");
+  t.true(value("writeLatencyWithFailuresMax") >= value("writeLatencyMax"));
+  const refused = value("requestsRejected");
   t.true(refused > 0);
   t.is(value("requestsServed"), (value("requests") - refused) / value("requests"));
   t.regex(sentence, /^\d+ of \d+ requests served, \d+ throttled \(TableWriteProvisionedThroughput/);

@@ -22,10 +22,10 @@ test("a read that misses another Region's write counts as stale", async (t) => {
     `${twoRegions}
 ${fixedTopology}
 workload: { rate: 20/s, keys: 3, writes: 50% }
-expect: { violated: [no-stale-reads], metrics: { staleShare: { max: 2% } } }`,
+expect: { violated: [no-stale-reads], metrics: { staleEventualReadShare: { max: 2% } } }`,
   );
   t.is(verdict, "broken");
-  t.deepEqual([metric("staleShare"), metric("staleReads")], [16 / 102, 16 / 102]);
+  t.deepEqual([metric("staleEventualReadShare"), metric("staleReads")], [16 / 102, 16 / 102]);
   t.regex(properties.find(({ name }) => name === "no-stale-reads")!.reason, /^16 of 102 /);
   t.regex(outcome.consistency!.text, /^15.[67].% of eventual reads stale/);
   t.is(outcome.consistency!.detail, "Regions replicate asynchronously, after an assumed delay");
@@ -73,7 +73,7 @@ expect: { metrics: { indexQueriesMissingItems: { max: 1% } } }`,
   );
   t.is(verdict, "broken");
   t.is(metric("indexQueriesMissingItems"), 169 / 514);
-  t.is(metric("indexReadYourWritesBroken"), 36);
+  t.is(metric("indexReadYourWritesViolations"), 36);
   t.is(outcome.label, "The table cannot sustain this load");
   t.regex(outcome.detail!, /32.9.% of index reads missed an item/);
 });
@@ -87,7 +87,7 @@ test("a write that changes no projected attribute makes no entry stale", async (
     "dynamodb",
     indexed("projection: keys-only, coverage: 0.5", "keys: 10"),
   );
-  t.deepEqual([metric("staleQueries"), metric("indexReadYourWritesBroken")], [0, 0]);
+  t.deepEqual([metric("staleQueries"), metric("indexReadYourWritesViolations")], [0, 0]);
   t.deepEqual(staleness![0]!.behind, [staleness![0]!.items]);
   t.is(outcome.tone, "good");
 });
@@ -106,7 +106,7 @@ ${indexed("", "keys: 1000, items: 0")}`,
 test("a filter on a GSI returns the matching items", async (t) => {
   const { verdict, metric } = await run("dynamodb", indexed("", "keys: 10, filter: state"));
   t.is(verdict, "holds");
-  t.true(metric("queryItemsEach") > 0);
+  t.true(metric("itemsPerQuery") > 0);
   t.is(metric("indexQueriesMissingItems"), 0);
 });
 
@@ -204,7 +204,7 @@ duration: 6s`,
 
 test("the final reads do not count as reads with conflicting versions", async (t) => {
   const { metric } = await run("dynamo", "workload: { writes: 100%, keys: 3 }\nduration: 2s");
-  t.true(metric("mostSiblings") > 1);
+  t.true(metric("maxSiblingsPerKey") > 1);
   t.is(metric("siblingReads"), 0);
 });
 

@@ -9,5 +9,5 @@ settings: { gsiMinQueueSize: 20 }
 workload: { rate: 30/s, requests: put, keys: 1000, items: 0 }
 duration: 6s`);
   t.deepEqual(run!.failures, []);
-  t.true(run!.metric("refusedByIndex") > 0);
+  t.true(run!.metric("throttledByGsi") > 0);
 });

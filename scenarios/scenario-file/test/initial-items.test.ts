@@ -55,7 +55,7 @@ test("a table's default items are in its index", async (t) => {
   );
   for (const { name, failures, metric } of await runEachSystem(file)) {
     t.deepEqual(failures, [], name);
-    t.is(metric("queryItemsEach"), 40, name);
+    t.is(metric("itemsPerQuery"), 40, name);
   }
 });
 

@@ -192,7 +192,7 @@ for (const level of ["SERIAL", "LOCAL_SERIAL"]) {
       handle();
       state.rows.clear();
     })(() => simulate(scenario, { seed: 1 }).cases[0]!);
-    const check = findCheck(result, "cassandra-agreed-writes-are-seen")!;
+    const check = findCheck(result, "cassandra-lwts-see-earlier-commits")!;
     t.like(check, { verdict: "broken", expected: "holds" });
     t.regex(check.reason, /without seeing the write/);
   });

@@ -14,7 +14,7 @@ for (const [systems, write] of [
   test(`an index query returns a third of the 30 items that ${write} creates [slow]`, async (t) => {
     for (const { name, failures, metric } of await runEachSystem(createFile(systems, write))) {
       t.deepEqual(failures, [], name);
-      const items = metric("queryItemsEach");
+      const items = metric("itemsPerQuery");
       t.true(items > 7 && items < 11, `${name}: ${items}`);
     }
   });

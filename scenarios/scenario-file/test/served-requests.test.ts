@@ -26,7 +26,7 @@ test("requests that wait for a permanent fault to heal are not served", async (t
   const { verdict, requests, measures } = await runMongodb("crash: followers");
   t.is(verdict, "broken");
   t.true(Math.abs(measures.requestsServed!.value - 0.25) < 0.06);
-  t.is(measures.writeOk!.value, requests.served);
+  t.is(measures.writeAttemptsServed!.value, requests.served);
   t.like(requests.failures, [{ reason: "still-waiting", count: requests.total - requests.served }]);
   t.is(measures.acknowledged!.value, requests.total);
 });

@@ -38,7 +38,7 @@ test("a duplicated write meets its consistency level, even if it is executed twi
       workload: createWorkload({ get: 1, put: 4 }, {}, 40),
       faults: [duplicates],
     });
-    t.like(findCheck(result, "cassandra-writes-reach-their-level"), { verdict: "holds" });
+    t.like(findCheck(result, "cassandra-writes-meet-consistency-level"), { verdict: "holds" });
   }
 });
 
@@ -83,7 +83,7 @@ test("a Paxos bug is detected after a wipe", (t) => {
   const system = cassandra({ clockError: ms(0), bugs: ["half-done-left-alone"] });
   const check = findCheck(
     runExplicit({ system, workload, faults: [earlyWipe, lossy] }),
-    "cassandra-agreed-writes-are-seen",
+    "cassandra-lwts-see-earlier-commits",
   )!;
   t.is(check.verdict, "broken");
   t.true(check.at! > earlyWipe.until);

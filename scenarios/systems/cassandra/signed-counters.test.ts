@@ -43,7 +43,7 @@ test("the counter bounds detect a read that misses an acknowledged decrement", (
     internodeTcpUserTimeout: ms(100),
     commitlogSync: "batch",
   } as const;
-  const name = "cassandra-counters-are-bounded";
+  const name = "cassandra-counter-reads-are-correct";
   const correct = runExplicit({ system: cassandra(config), workload, faults });
   t.like(findCheck(correct, name), { verdict: "holds" });
   const system = cassandra({ ...config, bugs: ["digests-not-compared"] });

@@ -177,7 +177,7 @@ const mutations: Readonly<Record<string, readonly Mutation[]>> = {
       mutateRouter("put", (each) => (each.saved = false)),
     ],
   ],
-  "partitions-get-their-shares": [
+  "partitions-get-their-allocations": [
     ["ignores an increase", "static", withMutation(storageNode, drop("rates-changed"))],
     ["ignores a boost", "adaptive", withMutation(storageNode, drop("capacity-set"))],
     ["ignores replicated load", "static", withMutation(storageNode, drop("node-room"))],
@@ -189,7 +189,7 @@ const mutations: Readonly<Record<string, readonly Mutation[]>> = {
       }),
     ],
   ],
-  "boosts-follow-demand": [
+  "adaptive-capacity-follows-demand": [
     ["never lowers a boost", "adaptive", withBug("boost-never-lowered")],
     [
       "never boosts",

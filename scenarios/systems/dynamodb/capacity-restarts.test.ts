@@ -41,7 +41,7 @@ test("both upper bounds notice a server that returns to the initial capacity [sl
   const options = { ...lowered.options, bugs: ["rates-of-the-beginning-after-a-restart"] } as const;
   t.deepEqual(Object.keys(runCapacityCase({ ...restarted, options }).broken).sort(), [
     "table-tokens-are-conserved",
-    "tokens-within-capacity",
+    "tables-within-capacity",
   ]);
 });
 

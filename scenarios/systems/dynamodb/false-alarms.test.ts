@@ -117,5 +117,5 @@ test("a run may end while a coordinator releases a late prepare that a final rea
 test("a request that exceeds a split partition's whole allocation is not a burst [slow]", (t) => {
   const scenario = fuzzScenario("dynamodb", fuzzGenerators.get("dynamodb")!);
   const { properties } = simulate(scenario, { seed: 9100686 }).cases[0]!;
-  t.is(properties.find(({ name }) => name === "bursts-have-room")!.verdict, "holds");
+  t.is(properties.find(({ name }) => name === "bursts-use-spare-capacity")!.verdict, "holds");
 });

@@ -107,7 +107,7 @@ test("a run waits for late leadership transfers, but fails if they never end", (
     properties
       .filter(({ verdict }) => verdict !== "holds")
       .map(({ name, verdict }) => [name, verdict]),
-    [["reorganization-ends", "broken"]],
+    [["splits-and-repairs-finish", "broken"]],
   );
   // The deadline is within 70 s. Five minutes confirm the failure, and polls are 25% apart.
   t.true(virtualTime < seconds(1.25 * (70 + 300)));

@@ -262,7 +262,7 @@ test("overlapping membership changes are found although the leader steps down in
   const system = run.system.with({ bug: "two-changes-at-once" });
   const reason = checkMutation(
     { ...run, system },
-    "one-change-at-a-time",
+    "one-membership-change-at-a-time",
     replica,
     ({ state, message, handle }) => {
       handle();
@@ -295,7 +295,7 @@ test("a vote of a joining replica is found", (t) => {
 test("a wrong read that skips the disk is found", (t) => {
   const reason = checkMutation(
     plain(),
-    "reads-match-the-items",
+    "reads-return-committed-items",
     replica,
     ({ state, event, message, effects, handle }) => {
       if (
@@ -458,7 +458,7 @@ test("a consumer that repeats a batch without a restart is found", (t) => {
 test("a shard that throttles its only reader is found", (t) => {
   const reason = checkMutation(
     streamed(),
-    "shards-serve-two-readers",
+    "stream-shards-limit-readers",
     streamServer,
     ({ event, message, effects, handle }) => {
       if (event.kind !== "message" || message?.kind !== "get-records") return handle();

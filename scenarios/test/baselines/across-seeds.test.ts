@@ -41,7 +41,7 @@ test("six empty servers cause the computed share of missed reads, with and witho
   // A key has 3 replicas among 27 servers, of which 6 are empty.
   const twoEmpty = (3 * 6 * 5 * 21) / (27 * 26 * 25);
   const threeEmpty = (6 * 5 * 4) / (27 * 26 * 25);
-  const affected = average(unrepaired, "keysMostlyMissing");
+  const affected = average(unrepaired, "keysMissingOnMajority");
   assertNear(t, affected, twoEmpty + threeEmpty, 0.1);
 
   // With two empty replicas, one of three quorums misses the row: 4.3% of all reads on an average ring.

@@ -51,7 +51,7 @@ test("an overloaded table stays within its capacity, even when the admission ser
 
 const tokenBugs = ["spent-tokens-given-back", "gac-ignores-other-routers"] as const;
 for (const bug of tokenBugs) {
-  test(`${bug} is caught by tokens-within-capacity [slow]`, (t) => {
+  test(`${bug} is caught by tables-within-capacity [slow]`, (t) => {
     t.regex(
       overloaded([bug]).wrong ?? "",
       /^writes of t exceeded the limit of 100 units per second plus burst by \d+ units/,
@@ -59,7 +59,7 @@ for (const bug of tokenBugs) {
   });
 }
 
-test("bucket-full-after-restart is caught by tokens-within-capacity [slow]", (t) => {
+test("bucket-full-after-restart is caught by tables-within-capacity [slow]", (t) => {
   const bugs = ["bucket-full-after-restart"] as const;
   const stage = stageOf(tablesWithinCapacity, table(0, 100), { burstSeconds: 60, bugs });
   load(stage, 100, [0, 20]);
@@ -142,14 +142,14 @@ test("partitions burst only while their node has spare capacity", (t) => {
   t.true(stage.watcher.checked >= 150 * 5 && stage.watcher.checked <= 150 * 6 + 50);
 });
 
-test("burst-without-node-check is caught by bursts-have-room", (t) => {
+test("burst-without-node-check is caught by bursts-use-spare-capacity", (t) => {
   t.regex(
     bursts(["burst-without-node-check"]).wrong ?? "",
     /^node let [pq] exceed its write allocation/,
   );
 });
 
-test("a capacity change of table t does not reset what bursts-have-room knows of table t2", (t) => {
+test("a capacity change of table t does not reset what bursts-use-spare-capacity knows of table t2", (t) => {
   const bugs = ["burst-without-node-check"] as const;
   const changes = {
     admission: "static",

@@ -32,7 +32,7 @@ test("the summary reports how many transactions were canceled and their latency"
   const metrics = {
     transactWrites: 290,
     transactWritesCancelledShare: 0.0593,
-    transactWriteToWrite: 3.62,
+    transactWriteToPutLatencyRatio: 3.62,
     transactGets: 2,
   };
   t.is(

@@ -55,7 +55,7 @@ test("a second crash of the leader hits the machine that took over in the real r
     { ...build(timeline, dynamodb({ firstLeader: "b" })), settle: seconds(4) },
     { seed: 1, changes: {}, mode: "fast", record: false },
   );
-  t.is(recording.result.cases[0]!.measures.leaderships?.value, 3);
+  t.is(recording.result.cases[0]!.measures.leaderTerms?.value, 3);
 });
 
 test("storage-a and storage-a-1 are the same machine in every system", (t) => {

@@ -157,7 +157,7 @@ test("local-index-reads checks its queries and convergence [slow]", (t) => {
       evidence!.skipped.map(({ name }) => name),
       ["linearizable"],
     );
-    t.true(properties.find(({ name }) => name === "queries-agree")!.checked > 100);
+    t.true(properties.find(({ name }) => name === "queries-are-correct")!.checked > 100);
   }
 });
 

@@ -38,8 +38,8 @@ test("an overloaded table scales up in steps and scales down when the load ends 
   t.is(verdict, "holds");
   // Capacity goes through 2, 3, 5, 8 and 12, where a rate of 8 is 67% utilization. Then 1 write per
   // second needs little capacity.
-  t.true(value("writeUnitsBought")! <= 4, `${value("writeUnitsBought")} at the end`);
-  t.is(value("readUnitsBought"), 5);
+  t.true(value("provisionedWcu")! <= 4, `${value("provisionedWcu")} at the end`);
+  t.is(value("provisionedRcu"), 5);
   t.true(value("tableChanges")! >= 5, `${value("tableChanges")} changes`);
   t.true(usage.capacity.write > 3 && usage.capacity.write < 12, `${usage.capacity.write} bought`);
 });

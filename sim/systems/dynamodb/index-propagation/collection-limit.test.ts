@@ -58,10 +58,10 @@ for (const atOnce of [false, true]) {
   const way = atOnce ? "at once" : "by the ledger";
   test(`a transaction that would overflow an item collection is canceled when run ${way} [check]`, (t) => {
     const { properties, measures } = simulate(createFillingScenario(atOnce)).cases[0]!;
-    const judged = properties.find(({ name }) => name === "collections-within-limit");
+    const judged = properties.find(({ name }) => name === "item-collections-within-size-limit");
     t.is(judged?.verdict, "holds", judged?.reason);
-    t.true(measures.transactWritesDone!.value >= 5, "until it is full");
-    t.true(measures.collectionsFull!.value > 50);
+    t.true(measures.transactWritesCommitted!.value >= 5, "until it is full");
+    t.true(measures.itemCollectionLimitErrors!.value > 50);
     t.is(measures.retries?.value, 0);
   });
 }

@@ -27,5 +27,5 @@ test("consumers that process one or four batches at a time keep up with constant
     reaches: ["shard-rolled-over", "consumer-resumed"],
   });
   t.deepEqual(broken, []);
-  t.is(verdicts.get("stream-is-exact"), "holds");
+  t.is(verdicts.get("stream-has-each-change-once"), "holds");
 });

@@ -13,7 +13,7 @@ const createScenario = (transactionAttempts: number) =>
 test("transactions canceled by conflicts eventually succeed if they are retried [slow]", (t) => {
   const once = createScenario(1);
   t.true(once.measures.requestsServed!.value < 0.95);
-  t.true(once.measures.refusedTransactionCanceled!.value > 5);
+  t.true(once.measures.rejectedWithTransactionCanceled!.value > 5);
   const often = createScenario(20);
   t.deepEqual(often.broken, serializableButUnread);
   t.is(often.measures.requestsServed!.value, 1);

@@ -19,5 +19,5 @@ test("items put by a transaction appear in the index and the stream with their a
     reaches: ["transaction-committed"],
   });
   t.deepEqual(broken, []);
-  t.is(verdicts.get("stream-is-exact"), "holds");
+  t.is(verdicts.get("stream-has-each-change-once"), "holds");
 });

@@ -52,7 +52,11 @@ for (const [system, measure, left, mix] of relaxations) {
   test(`${Object.keys(system)}: cancellations decrease and transactions stay serializable [slow]`, (t) => {
     const { broken, verdicts, measures } = runWith(system, mixes[mix]);
     t.deepEqual(broken, mix === "writersOnly" ? serializableButUnread : []);
-    for (const each of ["transactions-are-atomic", "stamps-rise", "one-transaction-per-item"]) {
+    for (const each of [
+      "transactions-are-atomic",
+      "timestamps-increase",
+      "one-transaction-per-item",
+    ]) {
       t.is(verdicts.get(each), "holds", each);
     }
     const before = runWith({}, mixes[mix]).measures[measure]?.value ?? 0;

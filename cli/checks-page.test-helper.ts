@@ -11,7 +11,6 @@ import { servedFrom } from "../properties/checks/histories/served-from.ts";
 import { writesResume } from "../properties/checks/histories/writes-resume.ts";
 import { logInvariants } from "../properties/checks/replicated-log/log-invariants.ts";
 import type { Property } from "../properties/contracts/property.ts";
-import { checkAliases } from "../properties/results/check-aliases.ts";
 import { splitsAndRepairsFinish } from "../properties/systems/dynamodb/background-work.ts";
 import {
   keepTheirReads,
@@ -145,6 +144,5 @@ export function renderChecksPage(checks: ReadonlyMap<string, readonly Property[]
       );
     return `\n## ${heading}\n\n| Name | Label | Examines | Requirement | In a file |\n| --- | --- | --- | --- | --- |\n${rows.sort().join("")}`;
   });
-  const aliases = checkAliases.map(([id, name]) => `| \`${id}\` | \`${name}\` |\n`);
-  return fillPageTemplate("checks", { tables: tables.join(""), aliases: aliases.join("") });
+  return fillPageTemplate("checks", { tables: tables.join("") });
 }

@@ -73,18 +73,16 @@ const withoutComments = (text: string): string =>
     .replaceAll(/\/\*[\s\S]*?\*\//g, (comment) => comment.replaceAll(/[^\n]/g, ""))
     .replaceAll(/(^|\s)\/\/.*$/gm, "");
 
-test("code reads a result's metrics with getMetrics, because a stored one has only released keys", (t) => {
-  const exempt =
-    /^(scenarios\/validation|cli\/commands\/validate|reports\/style)\/|\/(metric-aliases|case-result|case-verdict|case-tasks|result-summary|engine\/run)\.ts$/;
-  const readers = [...pure, ...filesUnder("cli")].filter((file) =>
-    /\bmeasures(\[|\??\.\w+(?!\w*"))|\.measures\b(?!\()/.test(
-      withoutComments(readFileSync(root + file, "utf8")),
-    ),
-  );
-  t.deepEqual(
-    readers.filter((file) => !exempt.test(file)),
-    [],
-  );
+test("only the migrations mention an earlier release", (t) => {
+  const release = /\b0\.\d+\.0\b(?!\.\d)|\b(earlier|older|previous) releases?\b|@deprecated/i;
+  const sources = [...pure, ...["aws", "api", "cli"].flatMap(filesUnder)];
+  const mentions = sources
+    .filter((file) => !/^cli\/migrations\/|^scenarios\/engine\/runner\/version\.ts$/.test(file))
+    .flatMap((file) => {
+      const mention = release.exec(readFileSync(root + file, "utf8"));
+      return mention ? `${file}: ${mention[0]}` : [];
+    });
+  t.deepEqual(mentions, [], "convert stored data in cli/migrations, and keep no code for old programs");
 });
 
 test("every run checks all invariants of its system and all generic invariants", async (t) => {

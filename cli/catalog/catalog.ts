@@ -49,7 +49,7 @@ export async function findScenario(
         }),
       (source) => portScenario(source, system).catch(rejectAsUsage),
     );
-    return { ...ported, name };
+    return { ...ported, name: resolveScenarioAlias(base) + name.slice(base.length) };
   }
   if (name.startsWith(fuzzPrefix)) {
     const target = name.slice(fuzzPrefix.length);
@@ -68,10 +68,7 @@ export async function findScenario(
   const currentName = resolveScenarioAlias(name);
   const file = listScenarioFiles(io.scenarios).get(currentName);
   const listed = file && (await loadScenarioFile(file, currentName));
-  const scenario = listed && (await editPaths(listed, options));
-  // A run that was started by an alias keeps the alias as its name, because output folders, JSON
-  // fields and config hashes contain the name.
-  if (scenario !== undefined) return currentName === name ? scenario : { ...scenario, name };
+  if (listed !== undefined) return editPaths(listed, options);
   if (databaseNames.some((database) => database === name)) {
     throw new UsageError(
       `"${name}" is a database, not a scenario: did you mean \`quorate fuzz ${name}\`?`,

@@ -6,15 +6,15 @@ import { scenarioAliases } from "./aliases.ts";
 
 const scenarios = new URL("./", import.meta.url);
 
-test("every released scenario name loads its renamed scenario and keeps the released name [slow]", async (t) => {
+test("every old scenario name loads the scenario under its present name [slow]", async (t) => {
   for (const [alias, name] of scenarioAliases) {
     t.true(scenarioNames.includes(name) && !scenarioNames.includes(alias), alias);
     const current = await findScenario({ scenarios }, name);
-    t.like(await findScenario({ scenarios }, alias), { name: alias, question: current.question });
+    t.like(await findScenario({ scenarios }, alias), { name, question: current.question });
   }
 });
 
-test("a released name works without the word run, and gives the same fingerprint [slow]", async (t) => {
+test("an old name works without the word run, and gives the same fingerprint [slow]", async (t) => {
   const run = async (name: string) =>
     JSON.parse(
       (
@@ -24,5 +24,5 @@ test("a released name works without the word run, and gives the same fingerprint
       ).out,
     );
   const { fingerprint } = await run("network-partition");
-  t.like(await run("minority-cut"), { scenario: "minority-cut", fingerprint });
+  t.like(await run("minority-cut"), { scenario: "network-partition", fingerprint });
 });

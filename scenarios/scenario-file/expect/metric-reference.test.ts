@@ -3,7 +3,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import test from "ava";
 import { capitalize } from "../../../properties/outcome/findings.ts";
-import { metricAliases } from "../../../properties/results/metric-aliases.ts";
 import { statisticSuffix } from "../../../properties/results/metric-records/metric-record.ts";
 import {
   metricGroups,
@@ -65,7 +64,6 @@ function formatSection(heading: string): string {
 test("docs/generated/metrics.md lists every metric [golden]", (t) => {
   const expected = fillPageTemplate("metrics", {
     tables: Object.keys(metricGroups).map(formatSection).join(""),
-    aliases: metricAliases.map(([alias, name]) => `| \`${alias}\` | \`${name}\` |\n`).join(""),
   });
   if (process.env.UPDATE_GOLDEN === "1") writeFileSync(file, expected);
   t.is(readFileSync(file, "utf8"), expected, "run `npm run golden`");

@@ -33,7 +33,7 @@ export async function createPublishedSchema() {
         { ...settingsSchema.additionalProperties, description: lines.join("\n") },
       ]),
     ),
-    // A pattern describes the released names without offering them for completion.
+    // A pattern describes the old names without offering them for completion.
     patternProperties: {
       [`^(${[...aliases[section]].join("|")})$`]: {
         ...settingsSchema.additionalProperties,

@@ -10,7 +10,7 @@ const call = async (name: string, ...parameters: readonly unknown[]): Promise<un
 
 /** These take only plain values, or results that Quorate created. */
 const withoutOptions = `
-  about answer answeredWithin applyRequest breaks BrokenPromise carryOut CheckFailure describeOutcome
+  about answer answeredWithin applyRequest breaks clientEnvironment CheckFailure describeOutcome
   emptyStore executeMeteredRequest exportHistory FailedSeed holds InputError minutes ms outageAtMost preset reached readSchedule seconds
   statusOf toAddress us`
   .trim()
@@ -33,15 +33,12 @@ const samples: Readonly<Record<string, readonly [option: string, ...before: unkn
   clog: ["between"],
   closedLoop: ["perClient"],
   compare: ["deadline", leaderCrash, []],
-  conformanceOf: ["seeds", system],
   count: ["min"],
   crash: ["machine"],
-  cut: ["groups"],
   defineFinalCheck: ["check"],
   defineHistoryCheck: ["check"],
   defineInvariant: ["createCheck"],
   defineMetricCheck: ["check"],
-  drawnWorkloads: ["perSecond"],
   duplication: ["share"],
   duration: ["min"],
   dynamo: ["replicationFactor"],
@@ -54,7 +51,6 @@ const samples: Readonly<Record<string, readonly [option: string, ...before: unkn
   fleet: ["tables"],
   fuzz: ["seeds", "dynamo"],
   generatedScenarios: ["checks"],
-  hardships: ["intensity", leaderCrash],
   hotSpot: ["others"],
   kill: ["machine"],
   logInvariants: ["commitIndex"],
@@ -63,7 +59,6 @@ const samples: Readonly<Record<string, readonly [option: string, ...before: unkn
   metricsAsLog: ["itemBytes", undefined],
   mongodb: ["firstPrimary"],
   networkPartition: ["groups"],
-  oneWayCut: ["senders"],
   oneWayPartition: ["senders"],
   onOff: ["meaning"],
   openLoop: ["arrivals"],
@@ -109,8 +104,6 @@ const samples: Readonly<Record<string, readonly [option: string, ...before: unkn
   wipe: ["machine"],
   workers: ["perClient"],
   writesResume: ["within"],
-  writtenWorkload: ["table", []],
-  writtenWorkloads: ["clients"],
   zipf: ["exponent"],
   zoneOutage: ["zone"],
 };
@@ -137,7 +130,7 @@ const nested: readonly (readonly [string, readonly unknown[], string, string])[]
   ["scenario", [{ tenants: [tenant, { untl: 1 }] }], "tenants[1].untl", "until"],
   ["scenario", [{ topology: { zones: [{ client: 1 }] } }], "topology.zones[0].client", "clients"],
   ["scenario", [{ faults: [{ kind: "crash", untl: 1 }] }], "faults[0].untl", "until"],
-  ["scenario", [{ swarm: { kind: [] } }], "swarm.kind", "kinds"],
+  ["scenario", [{ randomFaults: { kind: [] } }], "randomFaults.kind", "kinds"],
   ["simulate", [{ ...leaderCrash, duraton: 1 }], "duraton", "duration"],
   ["simulate", [{ ...leaderCrash, workload: { read: "strong" } }], "workload.read", "reads"],
   ["openLoop", [{ mix: { gets: 1 } }], "mix.gets", "get"],

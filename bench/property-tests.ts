@@ -29,7 +29,7 @@ const scenarios = fc.array(fault, { minLength: 1, maxLength: 3 }).map((faults) =
 try {
   everyScenarioHolds(scenarios, { runs: ${runs} });
 } catch (error) {
-  if (error.name !== "BrokenPromise") throw error;
+  if (error.name !== "CheckFailure") throw error;
 }`;
 
 const throughOneRun = `simulate(buildScenario({ systems: "dynamodb", duration: "1s", seed: 1 }));`;

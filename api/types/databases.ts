@@ -59,10 +59,7 @@ export type {
 export type { Members as MongodbMembers } from "../../sim/systems/mongodb/system.ts";
 export type { Bug as RelationalBug } from "../../sim/systems/relational/bugs.ts";
 export type { IndexSpec as RelationalIndexSpec } from "../../sim/systems/relational/indexes.ts";
-export type {
-  PredicateUpdate,
-  PredicateUpdate as ChangeWhere,
-} from "../../sim/systems/relational/messages.ts";
+export type { PredicateUpdate } from "../../sim/systems/relational/messages.ts";
 export type {
   AliasedConfig as RelationalConfig,
   Config as RelationalSettings,

@@ -33,10 +33,8 @@ export type {
 } from "../../properties/contracts/index-definition.ts";
 export type {
   CoverageProperty,
-  CoverageProperty as Sometimes,
   Finding,
-  MetricProperty,
-  MetricProperty as Figure,
+  MetricCheck as MetricProperty,
   Watcher,
 } from "../../properties/contracts/property.ts";
 export type { ReadChecks } from "../../properties/contracts/read-checks.ts";
@@ -74,7 +72,6 @@ export type {
   ErrorName,
   RetryPolicy,
   SdkPresets,
-  SdkPresets as Sdks,
   SourcedDefaults,
 } from "../../sim/client/retry-policy.ts";
 export type {
@@ -90,7 +87,6 @@ export type {
   MessageRecord,
   QueueLoad,
   RoleStep,
-  RoleStep as Move,
   RoleView,
   StepSelection,
   Traffic,
@@ -102,7 +98,6 @@ export type {
   DisconnectReason,
   Effect,
   HostedRole,
-  HostedRole as Hosting,
 } from "../../sim/kernel/role.ts";
 export type {
   Environment,
@@ -113,7 +108,6 @@ export type {
 export type { Subscription } from "../../sim/kernel/subscription.ts";
 export type {
   EffectiveSetting,
-  EffectiveSetting as SettingInForce,
   EntryFailover,
   Stored as PreloadedItem,
 } from "../../sim/kernel/system.ts";

@@ -6,11 +6,8 @@ export type {
 } from "../../properties/contracts/version-recorder.ts";
 export type {
   Animation,
-  Animation as Film,
   AnimationRole,
-  AnimationRole as FilmRole,
   AnimationStep,
-  AnimationStep as FilmStep,
   LeaseChange,
   PartitionInterval,
   ReplicaValueChange,

@@ -51,7 +51,6 @@ export type { SortChoice } from "../../sim/client/workload/sort-keys.ts";
 export type {
   TransactionChoice,
   TransferOptions,
-  TransferOptions as Moves,
 } from "../../sim/client/workload/transaction-choice.ts";
 export type { SetChange } from "../../sim/client/workload/word-sets.ts";
 export type {

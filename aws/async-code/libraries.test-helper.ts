@@ -18,7 +18,7 @@ function loadLarge(file: string) {
   return q.program<never>(copy);
 }
 
-const converges = (node: q.ProgramRole<{ items: object }>): q.FinalProperty =>
+const converges = (node: q.ProgramRole<{ items: object }>): q.FinalCheck =>
   defineFinalCheck({
     name: "converges",
     statement: "All nodes have the same items.",

@@ -5,7 +5,7 @@ import { DynamoDBDocument } from "@aws-sdk/lib-dynamodb";
 import test from "ava";
 import { everySeedPasses, FailedSeed, type SeedsOptions, type World } from "../../api/aws.ts";
 import { crash } from "../../sim/faults/crash.ts";
-import { cut } from "../../sim/faults/cut.ts";
+import { networkPartition } from "../../sim/faults/cut.ts";
 import { pause } from "../../sim/faults/pause.ts";
 import { wipe } from "../../sim/faults/wipe.ts";
 import { seconds } from "../../sim/kernel/time.ts";
@@ -443,7 +443,7 @@ test("GetRecords returns each record once and in order while a stream server is 
   const faults = servers.flatMap((machine) => [
     ...[crash, pause, wipe].map((create) => create({ machine, ...interval })),
     // The server still responds to the program, but receives no records.
-    cut({
+    networkPartition({
       groups: [[machine], [...storage, ...servers.filter((each) => each !== machine)]],
       ...interval,
     }),

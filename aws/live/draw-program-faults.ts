@@ -5,7 +5,7 @@
 
 import { clockOffset } from "../../sim/faults/clock-offset.ts";
 import { crash } from "../../sim/faults/crash.ts";
-import { cut } from "../../sim/faults/cut.ts";
+import { networkPartition } from "../../sim/faults/cut.ts";
 import { pause } from "../../sim/faults/pause.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import { slowLink } from "../../sim/faults/slow-link.ts";
@@ -91,7 +91,10 @@ function drawTimedFault(
   const kind = pick(kinds);
   const networkTarget = pick([program, ...processMachines]);
   if (kind === "cut")
-    return cut({ groups: [[networkTarget], zones], ...drawInterval(maxPartitionDoublings) });
+    return networkPartition({
+      groups: [[networkTarget], zones],
+      ...drawInterval(maxPartitionDoublings),
+    });
   if (kind === "slow-link") {
     const delay = ms(1 + random.below(500));
     return slowLink({

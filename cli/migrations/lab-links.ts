@@ -3,7 +3,7 @@
 import { fixedStart, type LabRequest, type LabState } from "../../reports/browser/lab-protocol.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import { InputError } from "../../scenarios/inputs/parsing.ts";
-import { cut } from "../../sim/faults/cut.ts";
+import { networkPartition } from "../../sim/faults/cut.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
 
 /** Returns a request with the same meaning, and without `state.link`. */
@@ -42,6 +42,6 @@ function parseCuts(text: string, { topology }: Scenario) {
       );
     const from = Math.round(Number(time) * 1e6) as Duration;
     const groups = [[zone], zones.filter((each) => each !== zone)];
-    return cut({ groups, from, until: (from + seconds(4)) as Duration });
+    return networkPartition({ groups, from, until: (from + seconds(4)) as Duration });
   });
 }

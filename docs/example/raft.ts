@@ -8,10 +8,10 @@
 
 import {
   type Address,
-  answer,
   choice,
   type Effects,
   emptyStore,
+  executeMeteredRequest,
   type ItemStore,
   logInvariants,
   ms,
@@ -316,7 +316,8 @@ function onCommand(state: State, command: Command, effects: RaftEffects): void {
     state.bug === "local-reads" &&
     request.kind === "get" &&
     getTerm(state, state.commitIndex) === currentTerm;
-  if (role === "leader" && readsLocally) effects.send(client, answer(state.store, request));
+  if (role === "leader" && readsLocally)
+    effects.send(client, executeMeteredRequest(state.store, request));
   else if (role === "leader") appendAsLeader(state, { term: currentTerm, command }, effects);
   else if (leaderId !== undefined) effects.send(leaderId, { kind: "forward", command });
 }
@@ -327,7 +328,7 @@ function commitUpTo(state: State, index: number, effects: RaftEffects): void {
     // The network may deliver a request twice.
     if (command === undefined || state.appliedRequests.has(command.request.request)) continue;
     state.appliedRequests.add(command.request.request);
-    const response = answer(state.store, command.request);
+    const response = executeMeteredRequest(state.store, command.request);
     if (state.role === "leader") effects.send(command.client, response);
   }
   state.commitIndex = Math.max(state.commitIndex, index);

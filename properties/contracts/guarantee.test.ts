@@ -1,12 +1,12 @@
 import test from "ava";
-import { cut } from "../../sim/faults/cut.ts";
+import { networkPartition } from "../../sim/faults/cut.ts";
 import { pause } from "../../sim/faults/pause.ts";
 import { seconds } from "../../sim/kernel/time.ts";
 import { getHealingTime } from "./guarantee.ts";
 
 const during = (from: number, until: number) => ({ from: seconds(from), until: seconds(until) });
 const partition = (from: number, until: number) =>
-  cut({ groups: [["a"], ["b"]], ...during(from, until) });
+  networkPartition({ groups: [["a"], ["b"]], ...during(from, until) });
 const healsAt = (hasConnections: boolean, ...faults: object[]) =>
   getHealingTime({ faults, hasConnections, loadEnds: seconds(60) } as never) / 1e6;
 

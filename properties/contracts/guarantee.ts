@@ -6,7 +6,7 @@ import { type FaultSpec, getFaultEnd } from "../../sim/faults/schedule.ts";
 import type { FalseFlush } from "../../sim/kernel/observer.ts";
 import { type Duration, minutes, ms } from "../../sim/kernel/time.ts";
 import type { MachineSpec } from "../../sim/kernel/topology.ts";
-import type { FinalProperty, HistoryProperty, World } from "./property.ts";
+import type { FinalCheck, HistoryCheck, World } from "./property.ts";
 
 export const guaranteeKinds = [
   "linearizability",
@@ -24,9 +24,9 @@ export interface Guarantee {
    * or are due. "consistency" is any guarantee that has no kind of its own, such as monotonic reads.
    */
   readonly kind: (typeof guaranteeKinds)[number];
-  readonly property: HistoryProperty | FinalProperty;
+  readonly property: HistoryCheck | FinalCheck;
   /** The same check with hints from the final state, such as the order of the log. Default: `property`. */
-  withHints?(run: RunConditions): HistoryProperty | FinalProperty;
+  withHints?(run: RunConditions): HistoryCheck | FinalCheck;
   /** The consistency levels and faults for which the guarantee holds, as the manual prints them. */
   readonly scope: string;
   /** False if the run does not use the feature, such as a GSI. The result then does not mention the check. */

@@ -2,7 +2,6 @@ import { createUnsupportedError } from "../../sim/kernel/assert.ts";
 import type { RoleStep, Step, World } from "../../sim/kernel/observer.ts";
 import type { AnyRole, Role } from "../../sim/kernel/role.ts";
 import { type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";
-import { addReleasedFields } from "../../sim/parts/settings/released-fields.ts";
 import { rejectReturnValue } from "./check-errors.ts";
 import { descriptionKeys, type Finding, type Invariant, type Watcher } from "./property.ts";
 
@@ -26,7 +25,7 @@ export interface StepChecker<Input = Step> {
 }
 
 export interface InvariantDefinition<Roles extends readonly AnyRole[]>
-  extends Omit<Invariant, "kind" | "watch" | "concerns" | "onOccasion"> {
+  extends Omit<Invariant, "kind" | "watch"> {
   readonly watches?: Roles;
   /** Gives each group of role instances its own check. It receives an instance's first step. */
   groupBy?(first: Step): string;
@@ -86,7 +85,7 @@ export function defineInvariant<const Roles extends readonly AnyRole[] = readonl
     };
     return watcher;
   };
-  return addReleasedFields({ kind: "invariant" as const, ...description, watch });
+  return { kind: "invariant", ...description, watch };
 }
 
 /** A checker can have methods of its own, but one that resembles `atEnd` would never be called. */

@@ -10,7 +10,6 @@ import type { AnyRole } from "../../sim/kernel/role.ts";
 import type { Subscription } from "../../sim/kernel/subscription.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
 import { validateOptions } from "../../sim/parts/settings/options.ts";
-import { addReleasedFields, readField } from "../../sim/parts/settings/released-fields.ts";
 import type { CaseFacts } from "../results/case-facts.ts";
 import type { Measures } from "../results/measure.ts";
 import type { Metrics } from "../results/metric-records/metric-records.ts";
@@ -74,10 +73,6 @@ export interface Invariant extends CheckDescription {
    * omitted from other runs unless the scenario names it.
    */
   readonly skipIfNothingChecked?: true;
-  /** @deprecated Use `appliesTo`. */
-  concerns?(first: Step): boolean;
-  /** @deprecated Use `skipIfNothingChecked`. */
-  readonly onOccasion?: true;
   /**
    * Creates a watcher for one run. Watchers keep state, because a rule such as "one leader per
    * ballot" cannot be checked at a single instant.
@@ -129,7 +124,7 @@ export const createUnknownFinding = (reason: string): Finding => ({
 });
 
 /** A property that is checked once, on the history that clients observed. */
-export interface HistoryProperty extends CheckDescription {
+export interface HistoryCheck extends CheckDescription {
   readonly kind: "history";
   /** Set if the check needs the final audit, which reads every key after all faults have healed. */
   readonly needsAudit?: true;
@@ -141,11 +136,6 @@ export interface HistoryProperty extends CheckDescription {
   readonly name: string;
   readonly statement: string;
   readonly source: string;
-  /** @deprecated Pass `check` to `defineHistoryCheck`. */
-  judge(history: History): Finding;
-}
-
-export interface HistoryCheck extends HistoryProperty {
   check(history: History): Finding;
 }
 
@@ -153,10 +143,8 @@ export interface HistoryCheck extends HistoryProperty {
  * A property that is checked once, on the final state after all faults have healed and the system
  * has settled.
  */
-export interface FinalProperty extends CheckDescription {
+export interface FinalCheck extends CheckDescription {
   readonly kind: "final";
-  /** @deprecated Has no effect: every check that is not numeric applies to any workload. */
-  readonly isOfAnyLoad?: true;
   /**
    * Set if the check bounds a time or a count. Such a check applies only under the scenario's own
    * faults and workload.
@@ -165,11 +153,6 @@ export interface FinalProperty extends CheckDescription {
   readonly name: string;
   readonly statement: string;
   readonly source: string;
-  /** @deprecated Pass `check` to `defineFinalCheck`. */
-  judge(world: World, marks: ReadonlyMap<string, number>): Finding;
-}
-
-export interface FinalCheck extends FinalProperty {
   check(world: World, marks: ReadonlyMap<string, number>): Finding;
 }
 
@@ -191,7 +174,7 @@ export interface CoverageProperty extends CheckDescription {
  * A property that is checked on the metrics of a case (one variant of a scenario). It also receives
  * the metrics of the scenario's earlier cases, keyed by case name.
  */
-export interface MetricProperty extends CheckDescription {
+export interface MetricCheck extends CheckDescription {
   readonly kind: "figure";
   /** Makes `holds` a required expectation, which no change of faults or workload drops. */
   readonly isRequired?: true;
@@ -200,11 +183,6 @@ export interface MetricProperty extends CheckDescription {
   readonly name: string;
   readonly statement: string;
   readonly source: string;
-  /** @deprecated Pass `check` to `defineMetricCheck`. */
-  judge: MetricCheck["check"];
-}
-
-export interface MetricCheck extends MetricProperty {
   check(
     caseMetrics: Measures,
     earlierCases: ReadonlyMap<string, Measures>,
@@ -226,7 +204,7 @@ export interface WithMetrics {
 /** A case, as a metric check receives it. The keys other than `metrics` are deprecated. */
 export type MetricCheckInput = WithMetrics & Measures;
 
-export interface MetricCheckDefinition extends Omit<MetricCheck, "kind" | "judge" | "check"> {
+export interface MetricCheckDefinition extends Omit<MetricCheck, "kind" | "check"> {
   check(
     measured: MetricCheckInput,
     earlierCases: ReadonlyMap<string, MetricCheckInput>,
@@ -234,12 +212,7 @@ export interface MetricCheckDefinition extends Omit<MetricCheck, "kind" | "judge
   ): Finding;
 }
 
-export type Property =
-  | Invariant
-  | HistoryProperty
-  | FinalProperty
-  | MetricProperty
-  | CoverageProperty;
+export type Property = Invariant | HistoryCheck | FinalCheck | MetricCheck | CoverageProperty;
 
 export const descriptionKeys = {
   name: true,
@@ -253,36 +226,38 @@ export const descriptionKeys = {
   upperLimit: false,
 } as const;
 
-/** A definition may be a spread of another check, which has `kind` and `judge`. */
+/** A definition may be a spread of another check, which has `kind`. */
 function defineCheck(caller: string, kind: string, definition: object, ownKeys: object) {
-  const keys = { ...descriptionKeys, ...ownKeys, check: true, kind: false, judge: false };
+  const keys = { ...descriptionKeys, ...ownKeys, check: true, kind: false };
   validateOptions(caller, definition, keys);
-  return addReleasedFields({ ...definition, kind }) as never;
+  return { ...definition, kind } as never;
 }
 
 /** Defines a check of the history that clients observed. */
-export const defineHistoryCheck = (check: Omit<HistoryCheck, "kind" | "judge">): HistoryCheck =>
+export const defineHistoryCheck = (check: Omit<HistoryCheck, "kind">): HistoryCheck =>
   defineCheck("defineHistoryCheck", "history", check, { needsAudit: true, isNumeric: true });
 
 /** Defines a check of the final state. */
-export const defineFinalCheck = (check: Omit<FinalCheck, "kind" | "judge">): FinalCheck =>
-  defineCheck("defineFinalCheck", "final", check, { isNumeric: true, isOfAnyLoad: false });
+export const defineFinalCheck = (check: Omit<FinalCheck, "kind">): FinalCheck =>
+  defineCheck("defineFinalCheck", "final", check, { isNumeric: true });
 
 /** Defines a check of a case's metrics. */
 export const defineMetricCheck = (check: MetricCheckDefinition): MetricCheck =>
   defineCheck("defineMetricCheck", "figure", check, { isRequired: true, usesEarlierCases: false });
 
 /**
- * Runs a check that a user may have written, with either `check` or the earlier `judge`.
+ * Runs a check that a user may have written.
  *
  * @throws RangeError if the check does not return a finding
  */
 export function runCheck<Inputs extends unknown[]>(
-  property: { readonly name: string; judge(...inputs: Inputs): Finding },
+  property: { readonly name: string; check(...inputs: Inputs): Finding },
   ...inputs: NoInfer<Inputs>
 ): Finding {
-  const finding: Finding = readField(property, "check").apply(property, inputs);
   const subject = `the check "${property.name}"`;
+  if (typeof property.check !== "function")
+    throw createUnsupportedError(`${subject} has no function named check`);
+  const finding: Finding = property.check(...inputs);
   if (Object(finding) !== finding || Array.isArray(finding) || finding instanceof Promise)
     rejectReturnValue(subject, finding, "{ verdict, checked, reason }");
   const { verdict, checked, reason } = finding;

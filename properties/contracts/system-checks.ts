@@ -250,8 +250,6 @@ export interface Recorder {
   /** How far secondary indexes lagged behind their tables. */
   indexes?(): IndexTimeline | undefined;
   lags?(): readonly LagDistribution[];
-  /** @deprecated This is not called. Use `rolledBackRequests`. */
-  rolledBackWrites?(): readonly number[];
   /** The IDs of the acknowledged writes that the system later rolled back. They count as lost. */
   rolledBackRequests?(world: World): readonly RequestId[];
   /** The writes that a Region replaced before it had received them. Conditional ones count as lost. */

@@ -5,7 +5,7 @@
 
 import { clog } from "../../sim/faults/clog.ts";
 import { crash } from "../../sim/faults/crash.ts";
-import { cut } from "../../sim/faults/cut.ts";
+import { networkPartition } from "../../sim/faults/cut.ts";
 import type { FaultInterval } from "../../sim/faults/fault-interval.ts";
 import { oneWayPartition } from "../../sim/faults/one-way-cut.ts";
 import { pause } from "../../sim/faults/pause.ts";
@@ -164,8 +164,8 @@ function drawOutage(
     () => pause({ machine, ...faultInterval }),
   ];
   const network = [
-    () => cut({ groups: [[machine], peers], ...faultInterval }),
-    () => cut({ groups: [[machine], context.targets.zones], ...faultInterval }),
+    () => networkPartition({ groups: [[machine], peers], ...faultInterval }),
+    () => networkPartition({ groups: [[machine], context.targets.zones], ...faultInterval }),
     () => oneWayPartition({ senders: [machine], receivers: peers, ...faultInterval }),
     () => oneWayPartition({ senders: peers, receivers: [machine], ...faultInterval }),
     () => clog({ between: [[machine], peers], ...faultInterval }),

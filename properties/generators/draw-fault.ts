@@ -7,7 +7,7 @@ import { clockOffset } from "../../sim/faults/clock-offset.ts";
 import { clog } from "../../sim/faults/clog.ts";
 import { connectionReset } from "../../sim/faults/connection-reset.ts";
 import { crash } from "../../sim/faults/crash.ts";
-import { cut } from "../../sim/faults/cut.ts";
+import { networkPartition } from "../../sim/faults/cut.ts";
 import { duplication } from "../../sim/faults/duplication.ts";
 import type { FaultInterval } from "../../sim/faults/fault-interval.ts";
 import { kill } from "../../sim/faults/kill.ts";
@@ -112,7 +112,7 @@ export const randomFaultRules: Readonly<
     needs: { zones: 2 },
     disrupts: "all",
     draw: ({ interval, targets, random }) =>
-      cut({ groups: drawGroups(random, targets), ...interval }),
+      networkPartition({ groups: drawGroups(random, targets), ...interval }),
   },
   "one-way-cut": {
     duration: { min: seconds(1), max: seconds(10) },

@@ -4,7 +4,7 @@
  */
 
 import { clog } from "../../sim/faults/clog.ts";
-import { cut } from "../../sim/faults/cut.ts";
+import { networkPartition } from "../../sim/faults/cut.ts";
 import type { FaultInterval } from "../../sim/faults/fault-interval.ts";
 import type { Between } from "../../sim/faults/field.ts";
 import { oneWayPartition } from "../../sim/faults/one-way-cut.ts";
@@ -70,7 +70,7 @@ function drawPivots(context: FaultContext, count: number): readonly string[] {
 type Isolation = (pivot: string, peers: readonly string[], interval: FaultInterval) => FaultSpec;
 
 const partition: Isolation = (pivot, peers, interval) =>
-  cut({ groups: [[pivot], peers], ...interval });
+  networkPartition({ groups: [[pivot], peers], ...interval });
 
 /** The delay is most of the period, so the pivot acts on old responses during the failover. */
 const delayLinks: Isolation = (pivot, peers, interval) => {
@@ -86,7 +86,8 @@ const isolations: readonly Isolation[] = [
   delayLinks,
   (pivot, peers, interval) => oneWayPartition({ senders: [pivot], receivers: peers, ...interval }),
   (pivot, peers, interval) => oneWayPartition({ senders: peers, receivers: [pivot], ...interval }),
-  (pivot, peers, interval) => cut({ groups: [[pivot], peers.slice(0, 1)], ...interval }),
+  (pivot, peers, interval) =>
+    networkPartition({ groups: [[pivot], peers.slice(0, 1)], ...interval }),
   (machine, _peers, interval) => pause({ machine, ...interval }),
 ];
 
@@ -153,7 +154,7 @@ type Race = (context: FaultContext, period: RacePeriod, messages: readonly strin
 /** Quorums overlap only in the pivot, which restarts and must remember its promises. */
 const bridgeSides: Race = (context, { pivot, interval, crossLinks, delay }) => [
   reordering({ share: 1, delay, between: listServerLinks(context), ...interval }),
-  ...crossLinks.map((groups) => cut({ groups, ...interval })),
+  ...crossLinks.map((groups) => networkPartition({ groups, ...interval })),
   ...(oneIn(context.random, 2) ? slowDownDisk(context, pivot, interval, 20) : []),
   ...drawRestarts(context, pivot, interval, delay),
 ];

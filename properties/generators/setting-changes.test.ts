@@ -9,7 +9,7 @@ const names = ["leaderLease", "maxAppendBatchSize", "eventualReadsAtLeader", "ha
 test("overrides are strings that the system accepts, within the scale factors", (t) => {
   const system = dynamodb();
   fc.assert(
-    fc.property(settingChanges(system, { names, least: 0.5, most: 3 }), (changes) => {
+    fc.property(settingChanges(system, { names, minFactor: 0.5, maxFactor: 3 }), (changes) => {
       const { settings } = system.with(changes);
       const shown = (name: string) => findSettingValue(settings, name) ?? "";
       for (const name of Object.keys(changes)) t.true(names.includes(name));
@@ -40,7 +40,7 @@ test("rejects unknown settings and settings chosen from a list of words", (t) =>
   t.throws(() => settingChanges(dynamodb(), { names: ["routeCacheRefresh"] }), {
     message: /cannot vary routeCacheRefresh, which is a choice/,
   });
-  t.throws(() => settingChanges(dynamodb(), { names, least: 2, most: 1 }), {
+  t.throws(() => settingChanges(dynamodb(), { names, minFactor: 2, maxFactor: 1 }), {
     message: /with minFactor <= maxFactor, got 2 and 1$/,
   });
 });

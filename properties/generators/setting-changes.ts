@@ -12,18 +12,12 @@ export interface SettingChangeOptions {
   /** Durations and counts are scaled by a factor in this range, by default from 0.5 to 2. */
   readonly minFactor?: number;
   readonly maxFactor?: number;
-  /** @deprecated Use `minFactor`. */
-  readonly least?: number;
-  /** @deprecated Use `maxFactor`. */
-  readonly most?: number;
 }
 
 export const changeKeys = {
   names: true,
   minFactor: true,
   maxFactor: true,
-  least: "minFactor",
-  most: "maxFactor",
 } as const;
 
 /**
@@ -38,7 +32,7 @@ export function settingChanges(
   options: SettingChangeOptions,
 ): Arbitrary<Readonly<Record<string, string>>> {
   validateOptions("settingChanges", options, changeKeys);
-  const { names, least = 0.5, most = 2, minFactor = least, maxFactor = most } = options;
+  const { names, minFactor = 0.5, maxFactor = 2 } = options;
   if (!(minFactor > 0 && maxFactor >= minFactor)) {
     throw new RangeError(
       `expected positive scale factors with minFactor <= maxFactor, got ${minFactor} and ${maxFactor}`,

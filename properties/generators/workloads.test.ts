@@ -6,7 +6,7 @@ import { seconds } from "../../sim/kernel/time.ts";
 import { singleItemClasses } from "./operations.ts";
 import { randomWorkloads, scriptedWorkloads } from "./workloads.ts";
 
-const written = scriptedWorkloads({ clients: 3, duration: seconds(2), most: 40 });
+const written = scriptedWorkloads({ clients: 3, duration: seconds(2), maxRequests: 40 });
 const loads = fc.sample(written, { numRuns: 100, seed: 1 });
 const callsOf = ({ arrivals }: RecordedWorkload) => arrivals.log.calls ?? [];
 

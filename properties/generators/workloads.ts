@@ -31,8 +31,6 @@ export interface ScriptedWorkloadOptions extends OperationOptions {
   readonly duration: Duration;
   /** The maximum number of requests. Defaults to 60. */
   readonly maxRequests?: number;
-  /** @deprecated Use `maxRequests`. */
-  readonly most?: number;
 }
 
 /**
@@ -46,9 +44,8 @@ export function scriptedWorkloads(options: ScriptedWorkloadOptions): Arbitrary<R
     clients: true,
     duration: true,
     maxRequests: true,
-    most: "maxRequests",
   });
-  const { clients, duration, most = 60, maxRequests = most, ...operationOptions } = options;
+  const { clients, duration, maxRequests = 60, ...operationOptions } = options;
   const { table } = options;
   if (!(clients >= 1)) throw new RangeError(`expected at least 1 client, got ${clients}`);
   return classSubsets(options).chain((classes) => {

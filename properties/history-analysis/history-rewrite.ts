@@ -1,18 +1,13 @@
 import type { Operation, PartOperation } from "../../sim/client/history.ts";
 import { itemName } from "../../sim/parts/requests/item-key.ts";
-import {
-  defineHistoryCheck,
-  type HistoryCheck,
-  type HistoryProperty,
-  runCheck,
-} from "../contracts/property.ts";
+import { defineHistoryCheck, type HistoryCheck, runCheck } from "../contracts/property.ts";
 
 /**
  * Applies a check to a rewritten history, for a system whose guarantees are stronger or weaker than
  * its consistency level names suggest.
  */
 export const onRewrittenHistory = (
-  property: HistoryProperty,
+  property: HistoryCheck,
   rewrite: (operations: readonly Operation[]) => readonly Operation[],
 ): HistoryCheck =>
   defineHistoryCheck({

@@ -7,7 +7,6 @@ import {
   type Finding,
   type MetricCheck,
   type MetricCheckInput,
-  type MetricProperty,
   runCheck,
 } from "../contracts/property.ts";
 import type { Measure, Measures } from "../results/measure.ts";
@@ -20,7 +19,7 @@ import { toMetrics } from "./metric-values.ts";
 const readMetrics = new Map<string, boolean>();
 
 export function runMetricCheck(
-  check: MetricProperty,
+  check: MetricCheck,
   ...[measures, earlierCases, facts]: Parameters<MetricCheck["check"]>
 ): Finding {
   const earlier = new Map([...earlierCases].map(([name, each]) => [name, toCheckInput(each)]));

@@ -11,7 +11,6 @@ import {
   listenPerInstance,
   type StepListener,
 } from "../../sim/kernel/subscription.ts";
-import { readField } from "../../sim/parts/settings/released-fields.ts";
 import { formatValue, isCount, rejectReturnValue } from "../contracts/check-errors.ts";
 import type { Finding, Invariant, Watcher } from "../contracts/property.ts";
 
@@ -88,7 +87,7 @@ export function monitorInvariants(invariants: readonly Invariant[]): InvariantMo
 function createListener(monitored: MonitoredInvariant, firstStep: Step): StepListener | undefined {
   const { invariant, watcher, violation } = monitored;
   if (violation !== undefined) return undefined;
-  if (readField(invariant, "appliesTo")?.call(invariant, firstStep) === false) return undefined;
+  if (invariant.appliesTo?.(firstStep) === false) return undefined;
   // A watcher may delegate this instance to a more specific watcher.
   const roleWatcher = watcher!.of?.(firstStep) ?? watcher!;
   return {

@@ -1,7 +1,7 @@
-/** Reads a role's status from either `SystemChecks.status` or the older `System.posture`. */
+/** Reads a role's status from `SystemChecks.status`. */
 
 import type { AnyRole } from "../../sim/kernel/role.ts";
-import type { Deployment, System } from "../../sim/kernel/system.ts";
+import type { System } from "../../sim/kernel/system.ts";
 import { getSystemChecks, type RoleStatus } from "../contracts/system-checks.ts";
 import type { StatusInterval } from "../results/diagram-data.ts";
 
@@ -13,23 +13,9 @@ export type Status = Omit<StatusInterval, "role" | "from" | "until">;
  */
 export function createStatusReader(
   system: System,
-  _deployment?: Deployment,
-): (role: AnyRole, state: unknown, clock: number, previous?: Status) => Status | undefined {
+): (role: AnyRole, state: unknown, previous?: Status) => Status | undefined {
   const { status, member } = getSystemChecks(system);
-  const { posture } = system;
-  if (posture !== undefined) {
-    return (role, state, clock) => {
-      const reported = posture(role, state, clock);
-      return (
-        reported && {
-          ...reported,
-          look: postureStyles[reported.as] ?? "standby",
-          ...(reported.ballot > 0 && ballot),
-        }
-      );
-    };
-  }
-  return (role, state, _clock, previous) => {
+  return (role, state, previous) => {
     const reported = status?.(role, state);
     if (reported === undefined) return undefined;
     if (previous !== undefined && isSame(previous, reported)) return previous;
@@ -56,18 +42,3 @@ const toTimelineStatus = ({ text, state, pattern, meaning, does, epoch }: RoleSt
   ballot: epoch?.number ?? 0,
   label: epoch?.text ?? "",
 });
-
-const ballot = { epoch: "ballot" };
-
-/**
- * Maps the statuses of `System.posture`, which programs written for version 0.1 implement, to
- * timeline styles.
- */
-const postureStyles: Readonly<Record<string, Status["look"]>> = {
-  leader: "serving",
-  serving: "serving",
-  waiting: "striped",
-  candidate: "electing",
-  asking: "dashed",
-  recovering: "recovering",
-};

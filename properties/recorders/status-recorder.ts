@@ -43,8 +43,7 @@ const maxWatchedRoles = 500;
 
 export function recordStatuses(system: System, deployment: Deployment): StatusRecorder {
   const readStatus = createStatusReader(system);
-  const selection =
-    system.posture === undefined ? getStepSelection(getSystemChecks(system).status) : {};
+  const selection = getStepSelection(getSystemChecks(system).status);
   const roles = [...new Set(deployment.placements.map(({ role }) => role))].filter(
     (role) => selection.watches?.includes(role) ?? true,
   );
@@ -86,7 +85,7 @@ export function recordStatuses(system: System, deployment: Deployment): StatusRe
         const subscription = findSubscription(selection.subscriptions, firstStep);
         let status: Status | undefined;
         const refresh = ({ actor }: Step): void => {
-          status = readStatus(role, actor.state, actor.clock, status);
+          status = readStatus(role, actor.state, status);
         };
         // A lease can change, and a pause can end, in any step.
         const record = (step: Step, world: World): void => {

@@ -74,7 +74,7 @@ export function buildColumnScenario(
     };
     return { ...replay, cases: [{ ...replay.cases[0]!, ...marked, expect }] };
   }
-  const { swarm: _, priorities: __, ...scenario } = setup.scenario;
+  const { randomFaults: _, priorities: __, ...scenario } = setup.scenario;
   const { ownCase, system } = column;
   const { duration = scenario.duration, modified } = ownCase?.column ? ownCase : setup.baseCase;
   const keepsSettleTime = ownCase !== undefined && setup.randomFaults.length === 0;

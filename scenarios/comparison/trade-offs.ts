@@ -8,7 +8,7 @@ import type {
   TradeOff,
   TradeOffs,
 } from "../../properties/results/comparison-result.ts";
-import { type Cut, cut } from "../../sim/faults/cut.ts";
+import { type Cut, networkPartition } from "../../sim/faults/cut.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
 import { withFixedLeaders } from "../engine/placement.ts";
 import type { Scenario } from "../engine/scenario.ts";
@@ -111,7 +111,7 @@ function combineRuns(
   };
 }
 
-const withoutFaults = ({ swarm: _, priorities: __, ...scenario }: Scenario): Scenario =>
+const withoutFaults = ({ randomFaults: _, priorities: __, ...scenario }: Scenario): Scenario =>
   mapBaseCase(scenario, (base) => ({ ...base, faults: [] }));
 
 /** Isolates the zone of the leaders, which must have both clients and storage machines. */
@@ -126,7 +126,7 @@ function isolateOneZone(scenario: Scenario, duration: Duration): Cut {
       `scenario ${scenario.name} needs at least three zones, one of them with both clients and storage machines`,
     );
   }
-  return cut({
+  return networkPartition({
     groups: [[isolated.name], others],
     from: margin,
     until: (margin + duration) as Duration,

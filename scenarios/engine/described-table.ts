@@ -74,8 +74,6 @@ export interface DeployedTable extends DescribedTable {
   readonly assumedWorkload?: Readonly<Record<string, string>>;
   /** The workload of a scenario file as flags, if they can express it. */
   readonly workloadOptions?: Readonly<Record<string, string>>;
-  /** @deprecated No key of a table is left out of a plan. */
-  readonly unplanned?: string;
   /** The scenario lists `consumers` itself, so its output need not repeat them. */
   readonly hasOwnConsumers?: true;
 }

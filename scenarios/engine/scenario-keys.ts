@@ -136,7 +136,6 @@ export const scenarioKeys = {
   extension: false,
   sharesConnectionLimit: false,
   draws: false,
-  swarm: "randomFaults",
 } as const;
 
 const descriptionKeys = [

@@ -157,8 +157,6 @@ export interface Scenario {
     /** `intensity` is a rate, so a seed may draw no fault. By default, such a seed draws again. */
     readonly isRate?: boolean;
   } & Pick<ScheduleOptions, "kinds" | "dense" | "timing" | "tail" | "wildClocks" | "destructive">;
-  /** @deprecated Use `randomFaults`. */
-  readonly swarm?: NonNullable<Scenario["randomFaults"]>;
   /** Gives the servers random scheduling priorities (PCT), which change `priorities - 1` times. */
   readonly priorities?: number;
   /** The cases that get the same random faults. Defaults to `cases`; see `selectCase`. */

@@ -64,28 +64,14 @@ export function scenario(value: ScenarioInput): Scenario & WithCallableAnswer {
     ...(value.answer && { answer: makeCallable(value.answer) }),
     source: removeInternalIds(value.source ?? ""),
   });
-  const defined = rememberOriginal(read);
-  if (defined.swarm === undefined) return defined;
-  const swarm = { ...defined.swarm };
-  definedRandomFaults.add(swarm);
-  // The property is not enumerable, so that a spread of the scenario has only one of the two names.
-  return Object.defineProperty({ ...defined, swarm }, "randomFaults", { value: swarm });
+  return rememberOriginal(read);
 }
 
-/** The `swarm` values that `scenario()` returned. In a spread, `randomFaults` may replace them. */
-const definedRandomFaults = new WeakSet<object>();
-
-/**
- * Validates the fields of a scenario, which may be a spread that never went through `scenario()`.
- * Moves `randomFaults` to `swarm`, which the engine and released programs read.
- */
+/** Validates the fields of a scenario, which may be a spread that never went through `scenario()`. */
 export function readScenario(value: Scenario): Scenario {
-  const given = { ...value };
-  if (given.swarm !== undefined && definedRandomFaults.has(given.swarm)) delete given.swarm;
-  rejectDescriptionKeys(given);
-  validateOptions("scenario", given, scenarioKeys);
-  const { randomFaults, ...fields } = given;
-  return randomFaults === undefined ? value : { ...fields, swarm: randomFaults };
+  rejectDescriptionKeys(value);
+  validateOptions("scenario", value, scenarioKeys);
+  return value;
 }
 
 /**

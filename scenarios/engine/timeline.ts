@@ -15,7 +15,7 @@ import type { Case, Scenario, Topology } from "./scenario.ts";
 /** The data of each kind of entry. */
 interface EntrySpecs {
   readonly fault: FaultSpec;
-  readonly "random-faults": NonNullable<Scenario["swarm"]>;
+  readonly "random-faults": NonNullable<Scenario["randomFaults"]>;
   readonly membership: NonNullable<Topology["membership"]>[number];
   readonly "switch-region": NonNullable<Topology["regionRouting"]>["switches"][number];
   readonly "drain-node": NonNullable<Topology["drains"]>[number];
@@ -41,7 +41,7 @@ export type TimelineEntry = {
 }[keyof EntrySpecs];
 
 /** The fields of a scenario or a case that hold entries. */
-export type TimelineSource = Partial<Pick<Scenario, "faults" | "swarm" | "topology">> &
+export type TimelineSource = Partial<Pick<Scenario, "faults" | "randomFaults" | "topology">> &
   Pick<Case, "table">;
 
 /** Lists a case's entries in time order, including the disabled ones. */
@@ -49,10 +49,12 @@ export function listTimeline(
   scenario: TimelineSource,
   scenarioCase: TimelineSource = {},
 ): readonly TimelineEntry[] {
-  const { faults = [], swarm, topology, table } = { ...scenario, ...scenarioCase };
+  const { faults = [], randomFaults, topology, table } = { ...scenario, ...scenarioCase };
   for (const [index, spec] of faults.entries()) parseFaultKind(spec?.kind, { index });
   return [
-    ...(swarm ? [{ ...createEntry("random-faults", swarm, 0, ""), label: "random faults" }] : []),
+    ...(randomFaults
+      ? [{ ...createEntry("random-faults", randomFaults, 0, ""), label: "random faults" }]
+      : []),
     ...faults.map((spec) => ({
       ...createEntry("fault", spec, spec.from, ""),
       until: getFaultEnd(spec) === endOfWorkload ? spec.from : getFaultEnd(spec),
@@ -127,8 +129,8 @@ export function disableEntries<Source extends TimelineSource>(
 ): Source {
   if (entries.length === 0) return source;
   const specs = new Set<object>(entries.map(({ spec }) => spec));
-  const { swarm, ...planned } = source;
-  return mapSpecs(specs.has(swarm!) ? (planned as Source) : source, (spec) =>
+  const { randomFaults, ...planned } = source;
+  return mapSpecs(specs.has(randomFaults!) ? (planned as Source) : source, (spec) =>
     specs.has(spec) ? { ...spec, disabled: true } : spec,
   );
 }

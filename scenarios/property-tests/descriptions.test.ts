@@ -268,7 +268,7 @@ test("errors keep their fields, but do not print them", async (t) => {
     instanceOf: CheckFailure,
   });
   t.like(JSON.parse(JSON.stringify(failure)), {
-    name: "BrokenPromise",
+    name: "CheckFailure",
     seed: failure.seed,
     result: { verdict: "broken" },
   });

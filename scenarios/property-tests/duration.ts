@@ -57,7 +57,7 @@ export function startsAlike(one: Scenario, other: Scenario): boolean {
         topology,
       ]),
     );
-  return one.swarm === undefined && describe(one) === describe(other);
+  return one.randomFaults === undefined && describe(one) === describe(other);
 }
 
 const roundUp = (length: number): string => `${Math.ceil(length / seconds(1))}s`;

@@ -12,7 +12,7 @@ import { everyScenarioHolds } from "./every-scenario-holds.ts";
 const of = (bug: string) =>
   generatedScenarios({
     system: bug === "" ? dynamodb() : dynamodb().with({ bug }),
-    promises: [linearizable],
+    checks: [linearizable],
     faults: { intensity: 3 },
   });
 
@@ -44,7 +44,7 @@ test("an error other than a failed check is rethrown", (t) => {
 test("runs in which nothing happens do not pass", (t) => {
   const idle = generatedScenarios({
     system: dynamodb(),
-    promises: [linearizable],
+    checks: [linearizable],
     workload: () => fc.constant(scriptedWorkload([])),
     faults: "none",
   });

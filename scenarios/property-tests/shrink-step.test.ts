@@ -74,9 +74,9 @@ test("an invalid budget is rejected", (t) => {
     t.throws(() => shrinkPauses({ shrinkBudget }), { message: /^invalid shrinkBudget/ });
 });
 
-test("a failure keeps its released name, and describes itself as CheckFailure", (t) => {
+test("a failure is named CheckFailure", (t) => {
   const { error } = shrinkPauses({ shrinkBudget: 0 });
-  t.is(error.name, "BrokenPromise");
+  t.is(error.name, "CheckFailure");
   t.regex(String(error), /^CheckFailure: outage/);
   t.regex(error.message, /path: "\d+", shrinkBudget: 0, checks/);
 });

@@ -44,7 +44,7 @@ export function withPlacementProbe(
   position: string,
   notes: ProbeNotes,
 ): Scenario {
-  const { swarm: _, ...planned } = scenario;
+  const { randomFaults: _, ...planned } = scenario;
   // Disabling a fault must not change the placement.
   const faults = scenario.faults.map((spec) => ({ ...spec, disabled: false }));
   if (!faults.some(mayMeetOtherTarget) || faults.every(stopsOwnMachine)) return scenario;

@@ -327,7 +327,7 @@ function validateCase(
       onlyValidates: true,
     } as const;
     // Random faults differ by seed, so they cannot make an entry of the timeline invalid.
-    const { swarm: _, ...planned } = built;
+    const { randomFaults: _, ...planned } = built;
     prepare({ ...planned, cases: [scenarioCase] }, options);
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;

@@ -3,7 +3,7 @@ import { underTest } from "../../properties/contracts/system-checks.ts";
 import { uniformKeys } from "../../sim/client/workload/keys.ts";
 import { scriptedWorkload } from "../../sim/client/workload/scripted-workload.ts";
 import { crash } from "../../sim/faults/crash.ts";
-import { cut } from "../../sim/faults/cut.ts";
+import { networkPartition } from "../../sim/faults/cut.ts";
 import { kill } from "../../sim/faults/kill.ts";
 import { pause } from "../../sim/faults/pause.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
@@ -131,7 +131,7 @@ test("a Cassandra retry keeps its timestamp, so it does not overwrite a later wr
         { at: ms(1_000), client: 1, call: { ...put, value: "later" } },
       ]),
       faults: [
-        cut({
+        networkPartition({
           groups: [["driver-a"], ["storage-a-1", "storage-b-1", "storage-c-1"]],
           ...between(90, 200),
         }),

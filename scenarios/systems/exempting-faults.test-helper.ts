@@ -18,7 +18,7 @@ export const listStorageMachines = (scenario: Scenario, seed: number): readonly 
 
 export function drawExemptRun(database: DatabaseName, seed: number): Scenario {
   const generator = shortRunGenerators[database];
-  const { swarm: _, ...drawn } = fuzzScenario(database, generator).generate!(seed, {});
+  const { randomFaults: _, ...drawn } = fuzzScenario(database, generator).generate!(seed, {});
   const machines = listStorageMachines(drawn, seed);
   const random = createStreams(seed)("exempting-faults");
   return { ...drawn, faults: drawFaults(random, machines, drawn.duration) };

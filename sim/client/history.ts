@@ -268,16 +268,12 @@ export interface OutageScopes {
   readonly rolledBack?: ReadonlySet<RequestId>;
   /** The writes that a Region replaced before it had received them, and the requests that did so. */
   readonly regionConflicts?: readonly { readonly request: number; readonly replacedBy?: number }[];
-  /** @deprecated Every rolled-back write counts as failed, so this is not called. */
-  precedesFailure?(time: number): boolean;
   /** Returns the first time from `after` on at which a fault stopped this client. */
   findClientStop?(client: string, after: number): number | undefined;
   /** Returns the last time up to `before` at which this client ran again after such a stop. */
   findClientRestart?(client: string, before: number): number | undefined;
   /** The periods in which faults were active. Outages do not depend on them. */
   readonly faults?: readonly { readonly from: number; readonly until: number }[];
-  /** @deprecated A takeover no longer ends an outage, so this is not called. */
-  hasTakeover?(from: number, until: number, partition?: string): boolean;
   /** True if the read is the first step of a read-modify-write, so it counts as a pending write. */
   startsWrite?(read: Operation): boolean;
 }

@@ -35,9 +35,6 @@ const checkDuplicatePlaces = (placeGroups: Cut["groups"]): string | undefined =>
 export const networkPartition = (options: Omit<Cut, "kind">): Cut =>
   parseFaultSpec(cutKind, options, "networkPartition");
 
-/** @deprecated Use `networkPartition`. */
-export const cut = (options: Omit<Cut, "kind">): Cut => parseFaultSpec(cutKind, options);
-
 export const cutFault = (spec: Cut): Fault => ({
   ...targetPlaces(spec, spec.groups.flat(), formatGroups(spec.groups)),
   filter(from, to, delivery) {

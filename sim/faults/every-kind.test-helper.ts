@@ -6,7 +6,7 @@ import { clockOffset } from "./clock-offset.ts";
 import { clog } from "./clog.ts";
 import { connectionReset } from "./connection-reset.ts";
 import { crash } from "./crash.ts";
-import { cut } from "./cut.ts";
+import { networkPartition } from "./cut.ts";
 import { duplication } from "./duplication.ts";
 import { kill } from "./kill.ts";
 import { lostUnsyncedWrites } from "./lost-unsynced-writes.ts";
@@ -37,7 +37,7 @@ export const everyKind: readonly FaultSpec[] = [
   pause({ machine, ...during(2) }),
   wipe({ machine: "storage-c", ...during(3) }),
   zoneOutage({ zone: "a", ...during(4) }),
-  cut({ groups: [["a"], ["b", "c"]], ...during(5) }),
+  networkPartition({ groups: [["a"], ["b", "c"]], ...during(5) }),
   oneWayPartition({ senders: ["storage-a"], receivers: ["b", "c"], ...during(6) }),
   bridge({ sides: [["a"], ["b"]], bridge: "c", ...during(7) }),
   packetLoss(during(8)),

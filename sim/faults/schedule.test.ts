@@ -3,7 +3,7 @@ import type { Fault } from "../kernel/fault.ts";
 import { ms, us } from "../kernel/time.ts";
 import { clockDrift } from "./clock-drift.ts";
 import { crash } from "./crash.ts";
-import { cut } from "./cut.ts";
+import { networkPartition } from "./cut.ts";
 import { everyKind } from "./every-kind.test-helper.ts";
 import { faultKindNames } from "./kinds.ts";
 import {
@@ -43,7 +43,7 @@ test("a schedule heals at its latest end time, even if that is not the last faul
 test("faults of different kinds can be active at the same time", (t) => {
   const run = runPingCluster([
     slowLink({ delay: ms(7), jitter: ms(0), between: [["b"], ["c"]], ...faultWindow }),
-    cut({ groups: [["a"], ["b", "c"]], ...faultWindow }),
+    networkPartition({ groups: [["a"], ["b", "c"]], ...faultWindow }),
     clockDrift({ machine: "storage-b", partsPerMillion: 10_000, ...faultWindow }),
     crash({ machine: "storage-a-2", ...faultWindow }),
   ]);

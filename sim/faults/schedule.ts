@@ -4,7 +4,7 @@ import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
 import type { Field } from "./field.ts";
 import { type FaultKindName, faultKinds } from "./kinds.ts";
-import type { FaultKind, FaultShape } from "./shape.ts";
+import type { FaultKind } from "./shape.ts";
 
 /** One fault as plain data: the union of `Crash`, `Restart` and the types of all other kinds. */
 export type FaultSpec = Parameters<(typeof faultKinds)[FaultKindName]["create"]>[0] & {
@@ -14,7 +14,7 @@ export type FaultSpec = Parameters<(typeof faultKinds)[FaultKindName]["create"]>
 
 /** The cast is needed because the union of all kinds cannot express that a spec fits its own. */
 export const getFaultKind = ({ kind }: Pick<FaultSpec, "kind">) =>
-  faultKinds[kind] as unknown as FaultKind<FaultSpec> & FaultShape<FaultSpec>;
+  faultKinds[kind] as unknown as FaultKind<FaultSpec>;
 
 /** If a fault's own values leave it nothing to do, returns the reason, such as "its length is 0". */
 export function explainEmptyFault(spec: FaultSpec): string | undefined {

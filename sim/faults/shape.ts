@@ -27,13 +27,6 @@ interface FaultSchema<Spec extends { readonly kind: string }> {
   readonly validate?: (spec: Spec) => string | undefined;
 }
 
-/** A schema with the released names of `description` and `validate`. */
-export interface FaultShape<Spec extends { readonly kind: string }>
-  extends Omit<FaultSchema<Spec>, "description" | "validate"> {
-  readonly does: string;
-  readonly clash?: FaultSchema<Spec>["validate"];
-}
-
 export interface FaultKind<Spec extends { readonly kind: string }> extends FaultSchema<Spec> {
   readonly create: (spec: Spec) => Fault;
   /** Faults of one family share a color in reports. */
@@ -49,11 +42,7 @@ export interface FaultKind<Spec extends { readonly kind: string }> extends Fault
 
 export const defineFaultKind = <Spec extends { readonly kind: string }>(
   kind: FaultKind<Spec>,
-): FaultKind<Spec> & FaultShape<Spec> => ({
-  ...kind,
-  does: kind.description,
-  clash: kind.validate,
-});
+): FaultKind<Spec> => kind;
 
 /** Returns the name, times and target of a fault that acts on one machine. */
 export const targetMachine = (
@@ -79,7 +68,7 @@ type RawFields = Readonly<Record<string, unknown>>;
  * @throws RangeError that starts with `where` and names the field and what was expected
  */
 export function parseFaultSpec<Spec extends { readonly kind: string }>(
-  shape: FaultShape<Spec>,
+  shape: FaultSchema<Spec>,
   input: object,
   where: FaultLocation = shape.kind,
 ): Spec {
@@ -94,7 +83,7 @@ export function parseFaultSpec<Spec extends { readonly kind: string }>(
   // Every field has been validated, so the record has the fault's type.
   const complete = parsed as unknown as Spec;
   const spec = shape.fitDefaults?.(complete, input) ?? complete;
-  const inconsistency = shape.clash?.(spec);
+  const inconsistency = shape.validate?.(spec);
   if (inconsistency !== undefined) throw new FaultError(where, `: ${inconsistency}`);
   return spec;
 }

@@ -111,7 +111,7 @@ export class FaultDriver {
       scheduled.meters = this.machines
         .filter(({ name, zone }) => machines.includes(name) || zones.includes(zone))
         .map((machine) => createEffectMeter(affects, machine, this.options.isLeader));
-    } else if (fault.begin && !fault.filter && !fault.judge) scheduled.affected = 1;
+    } else if (fault.begin && !fault.filter) scheduled.affected = 1;
     this.machineFaults.acting = fault;
     fault.begin?.(this.machineFaults);
     this.machineFaults.acting = undefined;
@@ -173,13 +173,10 @@ export class FaultDriver {
     return `${fault.name} ${fault.about}`;
   }
 
-  /**
-   * Gives the network the active faults that filter messages. `judge` is the deprecated name of
-   * `filter`.
-   */
+  /** Gives the network the active faults that filter messages. */
   private chooseFilters(): void {
     this.network.filters = this.faults.filter(
-      ({ fault, inForce }) => inForce && (fault.filter ?? fault.judge) !== undefined,
+      ({ fault, inForce }) => inForce && fault.filter !== undefined,
     );
   }
 }

@@ -113,8 +113,6 @@ export interface Fault {
     now: SimTime,
     message?: string,
   ): void;
-  /** @deprecated Use `filter`. */
-  judge?: Fault["filter"];
 }
 
 /** One end of a network link. */

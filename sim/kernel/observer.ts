@@ -84,8 +84,6 @@ export interface World {
   instancesOf<S, M extends AnyMessage, R, Setup>(
     role: Role<S, M, R, Setup>,
   ): readonly RoleView<S, R>[];
-  /** @deprecated Use `instancesOf`. */
-  readonly playing: World["instancesOf"];
   /**
    * Returns the role at this address if it is running, that is, it has started and its machine has
    * not crashed since.
@@ -110,8 +108,6 @@ export interface World {
 export interface RoleStep<State, Message, DiskRecord> {
   /** The role that handled the event. */
   readonly actor: RoleView<State, DiskRecord>;
-  /** @deprecated Use `actor`. */
-  readonly who: RoleView<State, DiskRecord>;
   /** Undefined for a start or restart. */
   readonly event: Event<Message, DiskRecord> | Disconnect | undefined;
   readonly effects: readonly Effect<Message, DiskRecord>[];
@@ -121,8 +117,6 @@ export interface RoleStep<State, Message, DiskRecord> {
 export interface Step {
   /** The role that handled the event. The view is the same object for the lifetime of the role. */
   readonly actor: RoleView<unknown, unknown>;
-  /** @deprecated Use `actor`. */
-  readonly who: RoleView<unknown, unknown>;
   /** The event number, as in the trace. */
   readonly number: number;
   /** Returns the typed details of this step if it was taken by an instance of `role`. */

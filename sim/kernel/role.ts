@@ -277,5 +277,5 @@ export interface Role<State, Message extends AnyMessage, DiskRecord, Setup> {
 export type AnyEvent = Event<AnyMessage, unknown> | Disconnect;
 
 /** A role of any type, for lists that mix role types. */
-// biome-ignore lint/suspicious/noExplicitAny: a list of roles forgets their types; `playing(role)` gives them back.
+// biome-ignore lint/suspicious/noExplicitAny: a list of roles forgets their types; `instancesOf(role)` gives them back.
 export type AnyRole = Role<any, any, any, any>;

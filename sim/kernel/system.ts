@@ -144,22 +144,4 @@ export interface System {
    * a RangeError with a user-facing message for an unknown name or invalid value.
    */
   with(changes: Readonly<Record<string, string>>): System;
-  /**
-   * Returns a role's current status for the report's timeline, or undefined if the role is not
-   * shown there.
-   *
-   * @deprecated Use `status` in the system's checks, which gives more detail.
-   */
-  posture?(role: AnyRole, state: unknown, clock: number): PostureNow | undefined;
-}
-
-export interface PostureNow {
-  /**
-   * The role's status, such as "leader", "waiting", "candidate", "asking", "follower" or
-   * "recovering".
-   */
-  readonly as: string;
-  readonly ballot: number;
-  /** The formatted ballot, such as "3.b". */
-  readonly label: string;
 }

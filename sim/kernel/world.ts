@@ -62,8 +62,6 @@ export class RunningWorld implements World {
     return running.views as readonly RoleView<unknown, unknown>[] as readonly RoleView<S, R>[];
   }
 
-  readonly playing: World["instancesOf"] = (role) => this.instancesOf(role);
-
   at(address: Address): RoleView<unknown, unknown> | undefined;
   at<S, M extends AnyMessage, R, Setup>(
     address: Address,
@@ -147,10 +145,6 @@ export class CurrentStep implements Step, RoleStep<unknown, AnyMessage, unknown>
     this.event = event;
     this.buffer = buffer;
     this.cachedEffects = undefined;
-  }
-
-  get who(): RoleView<unknown, unknown> {
-    return this.actor;
   }
 
   get effects(): readonly Effect<AnyMessage, unknown>[] {

@@ -104,7 +104,7 @@ const wrong: readonly (readonly [string, string, RegExp])[] = [
     "a checker that throws",
     mine.replace(
       "acknowledgedWritesSurvive)]",
-      '{ kind: "history", name: "p",\n judge: () => nobody.knows })]',
+      '{ kind: "history", name: "p",\n check: () => nobody.knows })]',
     ),
     /^quorate: mine\.mjs:11: ReferenceError: nobody is not defined\n$/,
   ],

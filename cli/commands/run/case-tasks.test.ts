@@ -70,7 +70,7 @@ const marker = new URL("worker-ran", import.meta.url);
 const about = { statement: "It is made up.", source: "a test" };
 const compare = (name: string) => holds({
   kind: "figure", name: "compares", ...about,
-  judge(_metrics, earlier) {
+  check(_metrics, earlier) {
     if (isWorker) writeFileSync(marker, "");
     while (waits && !existsSync(marker)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50);
     ${statement}

@@ -25,16 +25,3 @@ test("--bug rejects an unknown bug, and a second bug from --set", async (t) => {
   t.is(twice.code, 254);
   t.regex(twice.err, /specifies bug twice/);
 });
-
-test("--figures is a hidden alias of --metrics, and the two cannot be combined", async (t) => {
-  const { type } = createTestCli(t);
-  const run = (...flags: readonly string[]) =>
-    type("run", "all-well", "--seed", "7", "--quiet", "--no-report", ...flags);
-  const { out } = await run("--metrics", "acknowledged");
-  t.regex(out, /^acknowledged +\d+$/m);
-  t.is((await run("--figures", "acknowledged")).out, out);
-  t.is((await run("--figures", "acknowledged", "--metrics", "lost")).code, 254);
-  const help = (await type("run", "--help")).out;
-  t.true(help.includes("--metrics"));
-  t.false(help.includes("--figures"));
-});

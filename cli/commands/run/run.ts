@@ -89,13 +89,6 @@ const withMainOptions = (command: Command): Command =>
       )
         .argParser(splitOnCommas)
         .conflicts("claims"),
-    )
-    // The name of --metrics up to release 0.2.0.
-    .addOption(
-      new Option("--figures <names>")
-        .argParser(splitOnCommas)
-        .conflicts(["claims", "metrics"])
-        .hideHelp(),
     );
 
 const withCapacityOptions = (command: Command): Command =>
@@ -206,13 +199,11 @@ const examples = formatExamples(
 
 interface ParsedFlags extends RunFlags {
   readonly bug?: string;
-  readonly figures?: readonly string[];
 }
 
-const resolveAliases = ({ bug, figures, ...flags }: ParsedFlags): RunFlags => ({
+const resolveAliases = ({ bug, ...flags }: ParsedFlags): RunFlags => ({
   ...flags,
   ...(bug !== undefined && { set: [...(flags.set ?? []), `bug=${bug}`] }),
-  ...(figures !== undefined && { metrics: figures }),
 });
 
 async function runNamed(

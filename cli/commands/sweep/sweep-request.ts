@@ -85,7 +85,8 @@ export function readSweep(io: Io, scenarios: readonly Scenario[], flags: SweepFl
   for (const scenario of configuredScenarios) {
     validateRun(scenario, sharedOptions, { skipsSize: isStudy(scenario, flags) });
     for (const { faultWarnings, readWarnings } of previewCases(scenario, sharedOptions.changes)) {
-      if (scenario.swarm?.kinds !== undefined) for (const each of faultWarnings) warnings.add(each);
+      if (scenario.randomFaults?.kinds !== undefined)
+        for (const each of faultWarnings) warnings.add(each);
       // A study reports those of each variant instead.
       if (!isStudy(scenario, flags)) for (const each of readWarnings) warnings.add(each);
     }

@@ -5,7 +5,6 @@ import { atMost } from "./at-most.ts";
 const world: World = {
   now: 0 as World["now"],
   instancesOf: () => [],
-  playing: () => [],
   at: () => undefined,
   traffic: () => ({ sent: 0, copied: 0, delivered: 0, dropped: 0, inFlight: 0 }),
 };

@@ -1,12 +1,7 @@
 import { counted } from "../../../sim/parts/text/counted.ts";
-import {
-  defineFinalCheck,
-  type FinalCheck,
-  type FinalProperty,
-  type World,
-} from "../../contracts/property.ts";
+import { defineFinalCheck, type FinalCheck, type World } from "../../contracts/property.ts";
 
-interface PrimaryBackupSpec extends Pick<FinalProperty, "name" | "source"> {
+interface PrimaryBackupSpec extends Pick<FinalCheck, "name" | "source"> {
   /** The system's term for its replicas, such as "members". */
   readonly keepers: string;
   /** The system's term for one record, such as "document". */

@@ -3,11 +3,11 @@
  * a replay of the log's order.
  */
 
-import type { Finding, HistoryProperty } from "../../contracts/property.ts";
+import type { Finding, HistoryCheck } from "../../contracts/property.ts";
 import { type LogOrderResult, logOrderIsLinearizable } from "./log-order-is-linearizable.ts";
 
 /** A valid log order proves that a linearization exists, so a search that finds none has a bug. */
-export const linearizabilityCheckersAgree: Omit<HistoryProperty, "judge"> = {
+export const linearizabilityCheckersAgree: Omit<HistoryCheck, "check"> = {
   kind: "history",
   name: "linearizability-checkers-agree",
   label: "linearizability checkers agree",
@@ -26,7 +26,7 @@ export const linearizabilityCheckersAgree: Omit<HistoryProperty, "judge"> = {
 export function crossCheckLinearizability(
   searched: Finding,
   { finding, isComplete }: LogOrderResult,
-): { readonly property: Omit<HistoryProperty, "judge">; readonly finding: Finding } | undefined {
+): { readonly property: Omit<HistoryCheck, "check">; readonly finding: Finding } | undefined {
   if (finding.verdict === "unknown") return undefined;
   if (finding.verdict === "broken") {
     const isHidden = searched.verdict === "holds";

@@ -9,7 +9,7 @@ import type { History, Operation } from "../../../sim/client/history.ts";
 import { createStreams, type RandomStream } from "../../../sim/kernel/random/random.ts";
 import type { SimTime } from "../../../sim/kernel/time.ts";
 import type { RequestId } from "../../../sim/parts/requests/operation.ts";
-import { type HistoryProperty, runCheck } from "../../contracts/property.ts";
+import { type HistoryCheck, runCheck } from "../../contracts/property.ts";
 import { computeStalenessCurves } from "../../metrics/staleness/curves.ts";
 import { computeStalenessMetrics } from "../../metrics/staleness/staleness-metrics.ts";
 import { linearizable } from "./linearizable.ts";
@@ -17,7 +17,7 @@ import { logOrderIsLinearizable } from "./log-order-is-linearizable.ts";
 import { causalReads, neverBackInTime, writesKeepSessionOrder } from "./never-back-in-time.ts";
 import { noStaleReads } from "./no-stale-reads.ts";
 
-const judges: readonly HistoryProperty[] = [
+const judges: readonly HistoryCheck[] = [
   linearizable,
   logOrderIsLinearizable,
   noStaleReads,

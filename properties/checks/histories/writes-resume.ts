@@ -1,11 +1,7 @@
 import { longestOutage, type Outage } from "../../../sim/client/outage.ts";
 import { at, type Duration, toSeconds } from "../../../sim/kernel/time.ts";
 import { validateOptions } from "../../../sim/parts/settings/options.ts";
-import {
-  defineHistoryCheck,
-  type HistoryCheck,
-  type HistoryProperty,
-} from "../../contracts/property.ts";
+import { defineHistoryCheck, type HistoryCheck } from "../../contracts/property.ts";
 import { checkOutage } from "./outage-at-most.ts";
 
 /** @public */
@@ -19,7 +15,7 @@ export { longestOutage };
 export function writesResume(options: {
   readonly after: Duration;
   readonly within: Duration;
-}): HistoryProperty {
+}): HistoryCheck {
   validateOptions("writesResume", options, { after: true, within: true });
   return createCheck(options);
 }

@@ -34,7 +34,7 @@ const pass = () => ({ verdict: "holds", checked: 1, reason: "" });
 testRule(
   "a share of 0 meets its limit only if a read could have been stale",
   (metric: string, value: number, key: string) =>
-    checkLimit({ metric, upperLimit: 0.5, judge: pass } as never, {
+    checkLimit({ metric, upperLimit: 0.5, check: pass } as never, {
       measures: { [metric]: { value, unit: "share" } },
       others: new Map(),
       history: { operations: numberAttempts([put(0, 1), get(2, 3, { key })]) },

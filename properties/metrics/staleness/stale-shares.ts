@@ -1,7 +1,7 @@
 /** The metrics that restate a check of freshness, so that their limits follow its rules. */
 
 import { type History, isPaged, isWeak, type Operation } from "../../../sim/client/history.ts";
-import type { Finding, MetricCheck, MetricProperty } from "../../contracts/property.ts";
+import type { Finding, MetricCheck } from "../../contracts/property.ts";
 import { requireObservedWrite } from "../../history-analysis/observed-writes.ts";
 import type { Measures } from "../../results/measure.ts";
 import type { CheckDescription } from "../../results/verdict.ts";
@@ -43,7 +43,7 @@ export const findStaleShare = ({ metric, upperLimit }: CheckDescription): StaleS
 
 /** Runs a check of metrics. A stale share is 0 if no read could have been stale, which meets no limit. */
 export function checkLimit(
-  limit: MetricProperty,
+  limit: MetricCheck,
   { measures, others, facts, history: { operations } }: LimitEvidence,
 ): Finding {
   const finding = runMetricCheck(limit, measures, others, facts);

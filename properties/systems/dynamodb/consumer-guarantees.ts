@@ -3,10 +3,7 @@
 import type { World } from "../../../sim/kernel/observer.ts";
 import { routeLabels } from "../../../sim/parts/items/stream-vocabulary.ts";
 import { streamConsumer } from "../../../sim/systems/dynamodb/streams/consumer/consumer.ts";
-import {
-  getConsumerBug,
-  isIdempotent,
-} from "../../../sim/systems/dynamodb/streams/consumer/spec.ts";
+import { isIdempotent } from "../../../sim/systems/dynamodb/streams/consumer/spec.ts";
 import {
   type ConsumerSetup,
   type ConsumerState,
@@ -31,7 +28,7 @@ const explainDuplicates = ({ spec: { via }, config }: ConsumerSetup): string | u
 const atLeastOnce = "Lambda delivers each record at least once";
 
 function explainBug({ setup: { spec } }: Readonly<ConsumerState>): string | undefined {
-  const bug = getConsumerBug(spec);
+  const bug = spec.bug;
   return spec.poison !== undefined || (bug !== undefined && bug !== "apply-first")
     ? `the code of consumer ${spec.name} has a bug`
     : undefined;

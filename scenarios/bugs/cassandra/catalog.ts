@@ -14,7 +14,7 @@ import { prefixed, uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { scriptedWorkload } from "../../../sim/client/workload/scripted-workload.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";
-import { cut } from "../../../sim/faults/cut.ts";
+import { networkPartition } from "../../../sim/faults/cut.ts";
 import { packetLoss } from "../../../sim/faults/packet-loss.ts";
 import { slowDisk } from "../../../sim/faults/slow-disk.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
@@ -54,7 +54,9 @@ export default [
   defineBug("each-quorum-is-any", cassandraWritesMeetConsistencyLevel, {
     machines: 3,
     config: { zoneMapping: "data-centers", writeConsistency: "EACH_QUORUM" },
-    faults: [cut({ groups: [["a", "b"], ["c"]], from: seconds(1), until: seconds(2) })],
+    faults: [
+      networkPartition({ groups: [["a", "b"], ["c"]], from: seconds(1), until: seconds(2) }),
+    ],
   }),
   defineBug("last-come-wins", cassandraLatestWriteWins, {
     workload: createWorkload({ get: 0.2, put: 0.8 }, 2),
@@ -64,7 +66,9 @@ export default [
   defineBug("deletes-leave-nothing", cassandraLatestWriteWins, {
     workload: createWorkload({ get: 0.4, put: 0.5, delete: 0.1 }),
   }),
-  defineBug("digests-not-compared", cassandraReadsSeeAcknowledged, { faults: [cut(partition)] }),
+  defineBug("digests-not-compared", cassandraReadsSeeAcknowledged, {
+    faults: [networkPartition(partition)],
+  }),
   defineBug("repair-not-awaited", cassandraReadsSeeAcknowledged, {
     workload: createWorkload({ get: 0.8, put: 0.2 }, 4, 800),
     faults: [packetLoss({ share: 0.3, from: seconds(1), until: seconds(4) })],
@@ -85,7 +89,7 @@ export default [
     // A crash would lose hints without the bug, too. The loss ends early, so that correct nodes
     // have resent every hint when the check runs.
     faults: [
-      cut({ ...partition, until: seconds(2) }),
+      networkPartition({ ...partition, until: seconds(2) }),
       packetLoss({ share: 0.3, from: seconds(2), until: seconds(3.5) }),
     ],
   }),

@@ -11,7 +11,7 @@ import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { type Load, openLoop } from "../../../sim/client/workload/workload.ts";
 import { clockOffset } from "../../../sim/faults/clock-offset.ts";
 import { crash } from "../../../sim/faults/crash.ts";
-import { cut } from "../../../sim/faults/cut.ts";
+import { networkPartition } from "../../../sim/faults/cut.ts";
 import { slowDisk } from "../../../sim/faults/slow-disk.ts";
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
 import { createMultiRegionTopology } from "../../../sim/parts/replication/region.ts";
@@ -78,7 +78,7 @@ const replicationReproductions = {
       keys: uniformKeys({ keys: 2_000 }),
     }),
     faults: [
-      cut({ groups: [regions.us, regions.eu], from: seconds(2), until: seconds(4) }),
+      networkPartition({ groups: [regions.us, regions.eu], from: seconds(2), until: seconds(4) }),
       ...["us-eu", "eu-us"].map((link) =>
         crash({
           machine: `replicator-orders-${link}`,
@@ -119,7 +119,13 @@ const strongReadReproductions = {
     // The lease is long enough for a new leader to be elected and to commit while the old one still
     // serves.
     system: { ...crossRegionTimeouts, leaderLease: seconds(4) },
-    faults: [cut({ groups: [["us-a"], ["eu-a", "ap-a"]], from: seconds(2), until: seconds(7) })],
+    faults: [
+      networkPartition({
+        groups: [["us-a"], ["eu-a", "ap-a"]],
+        from: seconds(2),
+        until: seconds(7),
+      }),
+    ],
   },
   "witness-reports-stale-position": {
     ...threeRegions,
@@ -128,7 +134,9 @@ const strongReadReproductions = {
       .tenants!.slice(0, 2)
       .map((tenant) => ({ ...tenant, workload: { ...tenant.workload, finds: true } })),
     // The follower can learn of the leader's writes only from the witness.
-    faults: [cut({ groups: [["us-a"], ["eu-a"]], from: seconds(1), until: seconds(2) })],
+    faults: [
+      networkPartition({ groups: [["us-a"], ["eu-a"]], from: seconds(1), until: seconds(2) }),
+    ],
     lasts: 3,
   },
 } satisfies Partial<Record<keyof typeof globalTableBugs, Reproduction>>;

@@ -1,6 +1,6 @@
 /**
  * Injectable bugs of one replication group, with the faults, settings and workload that expose each
- * one. A `cut` is a network partition, and `swarm` configures random faults.
+ * one. A `cut` is a network partition.
  */
 
 import { linearizable } from "../../../properties/checks/histories/linearizable.ts";
@@ -10,7 +10,7 @@ import { zipf } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { bridge } from "../../../sim/faults/bridge.ts";
 import { crash } from "../../../sim/faults/crash.ts";
-import { cut } from "../../../sim/faults/cut.ts";
+import { networkPartition } from "../../../sim/faults/cut.ts";
 import { duplication } from "../../../sim/faults/duplication.ts";
 import { pause } from "../../../sim/faults/pause.ts";
 import { restart } from "../../../sim/faults/restart.ts";
@@ -37,7 +37,11 @@ interface GroupReproduction {
 }
 
 const wholeRun = { from: seconds(1), until: seconds(20) };
-const isolateZoneA = cut({ groups: [["a"], ["b", "c"]], from: seconds(8), until: seconds(16) });
+const isolateZoneA = networkPartition({
+  groups: [["a"], ["b", "c"]],
+  from: seconds(8),
+  until: seconds(16),
+});
 
 /** Causes several elections per second, for bugs that need many of them. */
 const fastElections: DynamoOptions = {
@@ -187,7 +191,7 @@ function buildScenario(
       keys: zipf({ keys: 8, exponent: 0.6 }),
     }),
     faults,
-    ...(kinds === undefined ? {} : { swarm: { intensity, kinds } }),
+    ...(kinds === undefined ? {} : { randomFaults: { intensity, kinds } }),
     duration: seconds(20),
     seeds: { first: 1, count: 200 },
     cases: [{ system: dynamodb(system), expect: [holds(linearizable)] }],

@@ -11,7 +11,7 @@ import { prefixed, uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { drawnSorts } from "../../../sim/client/workload/sort-keys.ts";
 import { type Load, openLoop } from "../../../sim/client/workload/workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";
-import { cut } from "../../../sim/faults/cut.ts";
+import { networkPartition } from "../../../sim/faults/cut.ts";
 import { pause } from "../../../sim/faults/pause.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import type { indexBugs } from "../../../sim/systems/dynamodb/index-propagation/bugs.ts";
@@ -103,7 +103,7 @@ export const indexReproductions: Readonly<Record<keyof typeof indexBugs, Reprodu
     system: { gsiPropagationMode: "synchronous" },
     faults: [
       // The leader can reach clients but none of its followers.
-      cut({
+      networkPartition({
         from: seconds(2),
         until: seconds(5),
         groups: [["storage-a-1"], ["storage-b-1", "storage-b-2", "storage-c-1", "storage-c-2"]],

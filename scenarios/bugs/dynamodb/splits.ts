@@ -10,7 +10,7 @@ import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { drawnSorts } from "../../../sim/client/workload/sort-keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
-import { cut } from "../../../sim/faults/cut.ts";
+import { networkPartition } from "../../../sim/faults/cut.ts";
 import { slowDisk } from "../../../sim/faults/slow-disk.ts";
 import { wipe } from "../../../sim/faults/wipe.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
@@ -64,7 +64,7 @@ export const splitReproductions: Readonly<Record<keyof typeof splitBugs, Reprodu
     ...splitting,
     // One replica is partitioned away during the splits and returns with an empty disk.
     faults: [
-      cut({
+      networkPartition({
         groups: [["storage-c-1"], ["storage-a-1", "storage-b-1"]],
         from: ms(200),
         until: seconds(5),

@@ -4,7 +4,7 @@ import { progressDuringFaults } from "../../../properties/checks/histories/progr
 import { streamConsumersMatchTables } from "../../../properties/systems/dynamodb/finals/stream-consumers-match-tables.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { crash } from "../../../sim/faults/crash.ts";
-import { cut } from "../../../sim/faults/cut.ts";
+import { networkPartition } from "../../../sim/faults/cut.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import type { streamBugs } from "../../../sim/systems/dynamodb/streams/bugs.ts";
 import type { ConsumerSpec } from "../../../sim/systems/dynamodb/streams/consumer/spec.ts";
@@ -51,7 +51,11 @@ export const streamReproductions: Readonly<Record<keyof typeof streamBugs, Repro
     ...consumedStream,
     // Acknowledgments are lost, so the leader resends.
     faults: [
-      cut({ groups: [["streams-a"], ["a", "b", "c"]], from: seconds(2), until: seconds(4) }),
+      networkPartition({
+        groups: [["streams-a"], ["a", "b", "c"]],
+        from: seconds(2),
+        until: seconds(4),
+      }),
     ],
     system: { ...consumedStream.system, streamRetryInterval: ms(2) },
   },
@@ -94,7 +98,7 @@ export const streamReproductions: Readonly<Record<keyof typeof streamBugs, Repro
     faults: [
       ...(serverOutage.faults ?? []),
       // The leader's next batch reaches the restarted server before its peers can.
-      cut({
+      networkPartition({
         groups: [["streams-c"], ["streams-a", "streams-b"]],
         from: seconds(5),
         until: seconds(7),

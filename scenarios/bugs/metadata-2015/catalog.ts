@@ -3,7 +3,7 @@
 import { metadataLeasesWithinGrants } from "../../../properties/systems/metadata-2015/finals/metadata-leases-within-grants.ts";
 import { metadataServingRequiresALease } from "../../../properties/systems/metadata-2015/finals/metadata-serving-requires-a-lease.ts";
 import { metadataWorkIsConstant } from "../../../properties/systems/metadata-2015/finals/metadata-work-is-constant.ts";
-import { cut } from "../../../sim/faults/cut.ts";
+import { networkPartition } from "../../../sim/faults/cut.ts";
 import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { bugs } from "../../../sim/systems/metadata-2015/bugs.ts";
@@ -29,7 +29,13 @@ const createReproduction = (config: Partial<Config>): Scenario =>
       withinZone: constant(ms(1)),
       acrossZones: constant(ms(1)),
     },
-    faults: [cut({ groups: [[metadataMachine], ["a"]], from: seconds(20), until: seconds(22) })],
+    faults: [
+      networkPartition({
+        groups: [[metadataMachine], ["a"]],
+        from: seconds(20),
+        until: seconds(22),
+      }),
+    ],
     duration,
     seeds: { first: 1, count: 20 },
     cases: [{ system: metadata2015({ metadataCores: 1, ...config }), expect: [] }],

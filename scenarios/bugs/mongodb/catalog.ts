@@ -19,7 +19,7 @@ import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";
-import { cut } from "../../../sim/faults/cut.ts";
+import { networkPartition } from "../../../sim/faults/cut.ts";
 import { duplication } from "../../../sim/faults/duplication.ts";
 import { packetLoss } from "../../../sim/faults/packet-loss.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
@@ -108,7 +108,11 @@ const migratingRanges: Reproduction = {
 };
 
 /** Temporarily partitions zone a, which has the first primary and its clients. */
-const primaryIsolated = cut({ groups: [["a"], ["b", "c"]], from: seconds(1), until: seconds(4) });
+const primaryIsolated = networkPartition({
+  groups: [["a"], ["b", "c"]],
+  from: seconds(1),
+  until: seconds(4),
+});
 
 const crashInZone = (zone: string, from: number, until: number): FaultSpec =>
   crash({ machine: `storage-${zone}-1`, from: seconds(from), until: seconds(until) });
@@ -122,7 +126,11 @@ export default [
   defineBug("votes-twice", mongodbOnePrimaryPerTerm, {
     options: { electionTimeout: ms(50), memberHeartbeatInterval: ms(10), heartbeatTimeout: ms(50) },
     faults: [1, 2, 3, 4, 5].map((second) =>
-      cut({ groups: [["a"], ["b", "c"]], from: seconds(second), until: seconds(second + 0.5) }),
+      networkPartition({
+        groups: [["a"], ["b", "c"]],
+        from: seconds(second),
+        until: seconds(second + 0.5),
+      }),
     ),
   }),
   // One secondary misses some writes, and then the primary crashes. Catch-up is disabled, so the
@@ -130,7 +138,7 @@ export default [
   defineBug("votes-for-who-is-behind", mongodbMajorityWritesSurvive, {
     options: { catchUpTimeout: ms(0), chaining: false },
     faults: [
-      cut({ groups: [["c"], ["a", "b"]], from: seconds(1), until: seconds(2) }),
+      networkPartition({ groups: [["c"], ["a", "b"]], from: seconds(1), until: seconds(2) }),
       crashInZone("a", 1.9, 4),
     ],
   }),

@@ -14,7 +14,7 @@ import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import type { TransactionChoice } from "../../../sim/client/workload/transaction-choice.ts";
 import { openLoop, type Workload } from "../../../sim/client/workload/workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";
-import { cut } from "../../../sim/faults/cut.ts";
+import { networkPartition } from "../../../sim/faults/cut.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
@@ -62,7 +62,11 @@ const createReproduction = ({ faults = [], options, workload = defaultWorkload }
   });
 
 /** Partitions the first primary and its clients from the other servers. */
-const primaryIsolated = cut({ groups: [["a"], ["b", "c"]], from: seconds(1), until: seconds(4) });
+const primaryIsolated = networkPartition({
+  groups: [["a"], ["b", "c"]],
+  from: seconds(1),
+  until: seconds(4),
+});
 
 const createTransferWorkload = (isolation: string): Workload =>
   createTransactionWorkload({
@@ -96,7 +100,7 @@ export default [
   }),
   defineBug("votes-for-less-of-the-log", relationalSynchronousCommitsSurvive, {
     faults: [
-      cut({ groups: [["a", "b"], ["c"]], from: seconds(1), until: ms(1_950) }),
+      networkPartition({ groups: [["a", "b"], ["c"]], from: seconds(1), until: ms(1_950) }),
       crash({ machine: "storage-a-1", from: ms(1_900), until: seconds(4) }),
     ],
   }),

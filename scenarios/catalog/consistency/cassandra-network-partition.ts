@@ -6,7 +6,7 @@ import { cassandraReplicasConverge } from "../../../properties/systems/cassandra
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { zipf } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
-import { cut } from "../../../sim/faults/cut.ts";
+import { networkPartition } from "../../../sim/faults/cut.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
@@ -81,7 +81,7 @@ export default scenario({
     keys: zipf({ keys: 50, exponent: 0.99 }),
     retries: false,
   }),
-  faults: [cut({ groups: [["a"], ["b", "c"]], from: seconds(2), until: seconds(8) })],
+  faults: [networkPartition({ groups: [["a"], ["b", "c"]], from: seconds(2), until: seconds(8) })],
   duration: seconds(10),
   // The run continues this long after the workload ends, because hinted handoff delivers missed
   // writes only every 10 s.

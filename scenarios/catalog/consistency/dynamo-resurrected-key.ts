@@ -2,7 +2,7 @@ import { acknowledgedWritesSurvive } from "../../../properties/checks/histories/
 import type { Call } from "../../../sim/client/call.ts";
 import type { ScriptedRequest } from "../../../sim/client/request-log/written-log.ts";
 import { scriptedWorkload } from "../../../sim/client/workload/scripted-workload.ts";
-import { cut } from "../../../sim/faults/cut.ts";
+import { networkPartition } from "../../../sim/faults/cut.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
@@ -75,7 +75,7 @@ export default scenario({
 
   topology: threeZones({ machines: 2, clients: [1, 1, 0] }),
   workload: scriptedWorkload(requests),
-  faults: [cut({ groups: [["a"], ["b", "c"]], from: seconds(4), until: seconds(9) })],
+  faults: [networkPartition({ groups: [["a"], ["b", "c"]], from: seconds(4), until: seconds(9) })],
   duration: seconds(13),
   seeds: { first: 1, count: 200 },
 

@@ -2,7 +2,7 @@ import { setAdditionsSurvive } from "../../../properties/systems/dynamo/historie
 import { setRemovalsSurvive } from "../../../properties/systems/dynamo/histories/set-removals-survive.ts";
 import type { Call, WriteRequirement } from "../../../sim/client/call.ts";
 import { scriptedWorkload } from "../../../sim/client/workload/scripted-workload.ts";
-import { cut } from "../../../sim/faults/cut.ts";
+import { networkPartition } from "../../../sim/faults/cut.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
 import { breaks, holds, scenario } from "../../engine/scenario.ts";
@@ -80,7 +80,7 @@ export default scenario({
 
   topology: threeZones({ machines: 2, clients: [1, 1, 0] }),
   workload: createShoppingWorkload(undefined),
-  faults: [cut({ groups: [["a"], ["b", "c"]], from: seconds(4), until: seconds(9) })],
+  faults: [networkPartition({ groups: [["a"], ["b", "c"]], from: seconds(4), until: seconds(9) })],
   duration: seconds(13),
   seeds: { first: 1, count: 200 },
 

@@ -6,7 +6,7 @@ import type { ScriptedRequest } from "../../../sim/client/request-log/written-lo
 import { hotSpot, uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { scriptedWorkload } from "../../../sim/client/workload/scripted-workload.ts";
 import { closedLoop } from "../../../sim/client/workload/workload.ts";
-import { cut } from "../../../sim/faults/cut.ts";
+import { networkPartition } from "../../../sim/faults/cut.ts";
 import { type Duration, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/replication/region.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
@@ -40,7 +40,7 @@ const sequentialAdditions = scriptedWorkload(
  * The article does not say when the network partition starts or how long it lasts. Here it covers
  * the last quarter of the run.
  */
-const networkPartition = cut({
+const partition = networkPartition({
   groups: [["a"], ["b"]],
   from: (0.75 * duration) as Duration,
   until: duration,
@@ -108,7 +108,7 @@ export default scenario({
     ...region,
   },
   workload: sequentialAdditions,
-  faults: [networkPartition],
+  faults: [partition],
   duration,
   seeds: { first: 1, count: 200 },
 

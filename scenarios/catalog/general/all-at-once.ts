@@ -121,7 +121,7 @@ export default scenario({
     table: "orders",
   }),
   faults,
-  swarm: { intensity: 1 },
+  randomFaults: { intensity: 1 },
   duration: seconds(30),
   seeds: { first: 1, count: 20 },
 

@@ -5,7 +5,7 @@ import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";
-import { cut } from "../../../sim/faults/cut.ts";
+import { networkPartition } from "../../../sim/faults/cut.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { createMultiRegionTopology } from "../../../sim/parts/replication/region.ts";
 import type { FleetBug } from "../../../sim/systems/dynamodb/bugs.ts";
@@ -103,7 +103,7 @@ export default scenario({
   topology: { ...createMultiRegionTopology(regions), timerPhases: "random" },
   tenants,
   faults: [
-    cut({ groups: [regions.us, regions.eu], from: seconds(3), until: seconds(5.5) }),
+    networkPartition({ groups: [regions.us, regions.eu], from: seconds(3), until: seconds(5.5) }),
     crash({ machine: "replicator-orders-us-eu", from: seconds(6), until: ms(6_500) }),
     crash({ machine: "storage-eu-a-1", from: seconds(7), until: seconds(9) }),
   ],

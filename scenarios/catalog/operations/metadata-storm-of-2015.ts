@@ -7,7 +7,7 @@ import { metadataWorkIsConstant } from "../../../properties/systems/metadata-201
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
-import { cut } from "../../../sim/faults/cut.ts";
+import { networkPartition } from "../../../sim/faults/cut.ts";
 import { lognormal } from "../../../sim/kernel/random/distribution.ts";
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
@@ -84,7 +84,7 @@ export default scenario({
     writes: 0.5,
     keys: uniformKeys({ keys: 300 }),
   }),
-  faults: [cut({ groups: [[metadataMachine], ["a", "b", "c"]], ...disruption })],
+  faults: [networkPartition({ groups: [[metadataMachine], ["a", "b", "c"]], ...disruption })],
   duration: until,
   seeds: { first: 1, count: 20 },
 

@@ -111,7 +111,7 @@ export default scenario({
   faults: [
     packetLoss({ share: 0.25, between: [nodes, nodes], from: seconds(2), until: seconds(12) }),
   ],
-  swarm: {
+  randomFaults: {
     intensity: 3,
     kinds: randomFaultKinds.filter((kind) => kind !== "wipe"),
   },

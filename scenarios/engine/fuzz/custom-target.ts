@@ -1,5 +1,5 @@
 /**
- * Fuzzing for a user's own protocol, scenario or generator. `swarm` configures the random faults. A
+ * Fuzzing for a user's own protocol, scenario or generator. A
  * triggered fault starts at a step of a role, instead of at a random time.
  */
 
@@ -34,7 +34,10 @@ import { type BusyPeriod, drawRunShape, type RunShape } from "./run-shape.ts";
 
 export type CustomTarget = System | Scenario | FuzzGenerator;
 
-type Template = Pick<Scenario, "cases" | "workload" | "tenants" | "client" | "swarm" | "settle"> & {
+type Template = Pick<
+  Scenario,
+  "cases" | "workload" | "tenants" | "client" | "randomFaults" | "settle"
+> & {
   readonly topology: Pick<Scenario["topology"], "zones" | "pairs" | "transport">;
 };
 
@@ -77,12 +80,12 @@ export function customGenerator(target: CustomTarget): RunGenerator {
 }
 
 function createCaseGenerator(template: Template, chosen: Case): RunGenerator {
-  const { topology, client, swarm, settle } = template;
+  const { topology, client, randomFaults, settle } = template;
   const { system, workload = template.workload, tenants = template.tenants ?? [] } = chosen;
   const workloadCount = Math.max(1, tenants.length + (workload === undefined ? 0 : 1));
   const declaredFailover = getDeclaredFailover(template, chosen);
   const allows = (form: MessageFaultForm) =>
-    swarm?.kinds?.includes(form === "isolations" ? "cut" : "reordering") ?? true;
+    randomFaults?.kinds?.includes(form === "isolations" ? "cut" : "reordering") ?? true;
   const { recovery } = getSystemTiming(system);
   const readsEarly = allowsEarlyFinalReads(chosen);
   const calibrations = new Map<string, Calibration>();
@@ -102,7 +105,8 @@ function createCaseGenerator(template: Template, chosen: Case): RunGenerator {
       random,
       declaredFailover === undefined ? calibration.failoverTimes : [declaredFailover],
     );
-    const mode = swarm?.triggered ?? swarm?.messageFaults ?? pick(random, shape.faultModes);
+    const mode =
+      randomFaults?.triggered ?? randomFaults?.messageFaults ?? pick(random, shape.faultModes);
     const faultTiming =
       mode === "never" || mode === "also" || mode === "only"
         ? { triggered: mode }
@@ -121,7 +125,8 @@ function createCaseGenerator(template: Template, chosen: Case): RunGenerator {
       oneIn(random, shape.deadlineOdds) && hasClients ? busyTime + recovery : undefined;
     const duration = (deadline === undefined ? busyTime : deadline + seconds(3)) as Duration;
     // The last part of the workload has no random faults.
-    const tail = (duration - computeHealDeadline({ ...swarm, duration: busyTime })) as Duration;
+    const tail = (duration -
+      computeHealDeadline({ ...randomFaults, duration: busyTime })) as Duration;
     const trickle = { from: busyTime, perSecond: 4 / workloadCount };
     const arrivals = poisson({ perSecond: rates[0]!.perSecond, rates: [...rates, trickle] });
     const vary = (each: Workload) => drawVariant(each, arrivals, shape, busyPeriod, random);
@@ -143,14 +148,14 @@ function createCaseGenerator(template: Template, chosen: Case): RunGenerator {
         }),
       ),
       client: mergeClientChanges(client, chosen.client),
-      swarm: {
-        ...swarm,
+      randomFaults: {
+        ...randomFaults,
         intensity: 1,
         ...faultTiming,
         tail,
-        timing: { ...swarm?.timing, failover },
+        timing: { ...randomFaults?.timing, failover },
       },
-      faults: drawLateDuplicates(random, swarm, failover, (duration - tail) as Duration),
+      faults: drawLateDuplicates(random, randomFaults, failover, (duration - tail) as Duration),
       duration,
       ...(hasClients &&
         readsEarly && {
@@ -170,20 +175,21 @@ function createCaseGenerator(template: Template, chosen: Case): RunGenerator {
 /** Sometimes adds delayed duplicates of all messages. Triggered faults omit client requests. */
 function drawLateDuplicates(
   random: RandomStream,
-  swarm: Template["swarm"],
+  randomFaults: Template["randomFaults"],
   failover: Duration,
   until: Duration,
 ): readonly FaultSpec[] {
   const isAllowed =
-    swarm?.triggered === undefined && (swarm?.kinds?.includes("duplication") ?? true);
+    randomFaults?.triggered === undefined && (randomFaults?.kinds?.includes("duplication") ?? true);
   if (!oneIn(random, 6) || !isAllowed) return [];
   const delay = (failover * pick(random, [1, 2, 4])) as Duration;
   return [duplication({ share: 0.1, delay, from: ms(0), until })];
 }
 
-function getDeclaredFailover({ swarm }: Template, { system }: Case): Duration | undefined {
+function getDeclaredFailover({ randomFaults }: Template, { system }: Case): Duration | undefined {
   return (
-    swarm?.timing?.failover ?? getSystemChecks(system).timing?.(getSettingValues(system)).failover
+    randomFaults?.timing?.failover ??
+    getSystemChecks(system).timing?.(getSettingValues(system)).failover
   );
 }
 

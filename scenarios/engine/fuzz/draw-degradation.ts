@@ -101,5 +101,5 @@ export const drawClientsAndFaults = (
   finalReads: ms(600),
   // `tail` is how long the workload continues after the last random fault. With 0, replication has to
   // resume without new requests.
-  swarm: { tail: ms(pick(random, [0, 200])) },
+  randomFaults: { tail: ms(pick(random, [0, 200])) },
 });

@@ -20,7 +20,7 @@ export function runExplicit(
     system,
     expect = [],
     ...run
-  }: Pick<FuzzRun, "system" | "workload"> & Partial<Omit<FuzzRun, "randomFaults" | "swarm">>,
+  }: Pick<FuzzRun, "system" | "workload"> & Partial<Omit<FuzzRun, "randomFaults">>,
   seed = 1,
 ): CaseResult {
   const explicit = scenario({

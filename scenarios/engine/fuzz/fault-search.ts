@@ -9,7 +9,7 @@ import { fuzzPrefix } from "./prefix.ts";
  * and triggered faults of a bug search.
  */
 export function searchFaults(scenario: Scenario): Scenario {
-  const searched = underRandomFaults(scenario, scenario.swarm?.intensity ?? 1);
+  const searched = underRandomFaults(scenario, scenario.randomFaults?.intensity ?? 1);
   const generate = (seed: number): Scenario => {
     const triggered = pick(createStreams(seed)("fuzz"), [
       "never",
@@ -17,8 +17,8 @@ export function searchFaults(scenario: Scenario): Scenario {
       "also",
       "only",
     ] as const);
-    const swarm = { ...searched.swarm!, dense: true, triggered };
-    return { ...searched, name: `${fuzzPrefix}${scenario.name}`, swarm };
+    const randomFaults = { ...searched.randomFaults!, dense: true, triggered };
+    return { ...searched, name: `${fuzzPrefix}${scenario.name}`, randomFaults };
   };
   return { ...generate(1), generate };
 }

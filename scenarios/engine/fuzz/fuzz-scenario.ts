@@ -4,7 +4,6 @@ import { getSystemTiming } from "../../../properties/contracts/system-checks.ts"
 import { drawInteger, oneIn, pick } from "../../../properties/generators/draw.ts";
 import { createStreams, type RandomStream } from "../../../sim/kernel/random/random.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
-import { validateOptions } from "../../../sim/parts/settings/options.ts";
 import { modifyCase } from "../overrides/modified-case.ts";
 import { prepare } from "../runner/prepare/prepare.ts";
 import type { Case, Scenario, Transport } from "../scenario.ts";
@@ -20,8 +19,6 @@ export interface FuzzRun
     Partial<Pick<Case, "expect" | "unchecked">> {
   /** Overrides for the random faults. */
   readonly randomFaults?: Partial<NonNullable<Scenario["randomFaults"]>>;
-  /** @deprecated Use `randomFaults`. */
-  readonly swarm?: Partial<NonNullable<Scenario["randomFaults"]>>;
 }
 
 /**
@@ -74,7 +71,7 @@ function fitToSettings(
 ): Scenario {
   if (Object.keys(changes).length === 0) return drawn;
   // Only the settings matter here, and triggered faults would cost a run of their own.
-  const { swarm: _swarm, ...withoutFaults } = drawn;
+  const { randomFaults: _randomFaults, ...withoutFaults } = drawn;
   const { system } = prepare(withoutFaults, { seed, changes })[0]!.assembled;
   return {
     ...drawn,
@@ -85,11 +82,10 @@ function fitToSettings(
 
 function createDrawnScenario(
   target: string,
-  { system, expect = [], unchecked = [], swarm, randomFaults, ...run }: FuzzRun,
+  { system, expect = [], unchecked = [], randomFaults, ...run }: FuzzRun,
   random: RandomStream,
 ): Scenario {
   const triggered = pick(random, ["never", "never", "also", "only"] as const);
-  validateOptions("fuzz", { randomFaults, swarm }, { randomFaults: true, swarm: "randomFaults" });
   const { recovery } = getSystemTiming(system);
   return {
     name: `${fuzzPrefix}${target}`,
@@ -101,11 +97,11 @@ function createDrawnScenario(
     settle: recovery,
     finalReads: recovery,
     endsAfterFinalReads: true,
-    swarm: {
+    randomFaults: {
       intensity: 1,
       dense: true,
       triggered,
-      ...(randomFaults ?? swarm),
+      ...randomFaults,
     },
     ...(oneIn(random, 5) && { priorities: drawInteger(random, 2, 4) }),
     ...run,

@@ -90,9 +90,9 @@ export const withLastingFault =
   };
 
 function addLastingFault(run: FuzzRun, random: RandomStream, { draw }: LastingFault): FuzzRun {
-  const { system, topology, duration, swarm } = run;
+  const { system, topology, duration, randomFaults } = run;
   const { recovery, failover } = getSystemTiming(system);
-  const healedAt = computeHealDeadline({ ...swarm, duration });
+  const healedAt = computeHealDeadline({ ...randomFaults, duration });
   // A connection can stay stalled for as long as the earlier faults lasted.
   const backoff = topology.transport === "connections" ? duration : 0;
   const end = us(duration + backoff + recovery + 2 * failover + seconds(1));
@@ -110,7 +110,7 @@ function addLastingFault(run: FuzzRun, random: RandomStream, { draw }: LastingFa
     ...mapWorkloads(run, (workload) => extendWorkload(workload, duration, until)),
     duration: until,
     faults: [...(run.faults ?? []), ...faults.map((fault) => ({ ...fault, until }))],
-    swarm: { ...swarm, tail: us(until - healedAt) },
+    randomFaults: { ...randomFaults, tail: us(until - healedAt) },
   };
 }
 

@@ -71,7 +71,7 @@ function createCrashRun(trouble: Trouble) {
     }),
   });
   const {
-    swarm: _,
+    randomFaults: _,
     priorities: __,
     ...run
   } = fuzzScenario("server", customGenerator(system)).generate!(1, {});
@@ -185,8 +185,8 @@ test("correct per-key Paxos passes [slow]", (t) => {
 test("most requests of a run with isolations arrive around the start of one", (t) => {
   const { generate } = fuzzScenario("paxos", customGenerator(createPaxos("none")));
   const runs = Array.from({ length: 50 }, (_, seed) => generate!(seed, {}));
-  const run = runs.find(({ swarm }) => swarm!.messageFaults === "isolations")!;
-  const failover = run.swarm!.timing!.failover!;
+  const run = runs.find(({ randomFaults }) => randomFaults!.messageFaults === "isolations")!;
+  const failover = run.randomFaults!.timing!.failover!;
   const { schedule } = prepare(run, { seed: 1, changes: {} })[0]!.assembled;
   const starts = schedule.filter(({ kind }) => kind === "cut").map(({ from }) => from);
   const count = (start: number, from: number, until: number) =>
@@ -200,8 +200,8 @@ test("most requests of a run with isolations arrive around the start of one", (t
 });
 
 test("a misspelled form of message faults is rejected", (t) => {
-  const swarm = { intensity: 1, messageFaults: "race" as never };
-  t.throws(() => simulate({ ...createCrashRun("nothing"), swarm }), {
+  const randomFaults = { intensity: 1, messageFaults: "race" as never };
+  t.throws(() => simulate({ ...createCrashRun("nothing"), randomFaults }), {
     message: /messageFaults is "race".*races/,
   });
 });

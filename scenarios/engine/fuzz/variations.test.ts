@@ -7,7 +7,7 @@ for (const [name, generator] of fuzzGenerators) {
   test(`fuzz runs of ${name} start with and without items`, (t) => {
     const { generate } = fuzzScenario(name, generator);
     const hasItems = Array.from({ length: 20 }, (_, seed) => {
-      const { swarm: _swarm, ...scenario } = generate!(seed, {});
+      const { randomFaults: _randomFaults, ...scenario } = generate!(seed, {});
       const { stored = [] } = prepare(scenario, { seed, changes: {} })[0]!.assembled.deployment;
       return stored.length > 0;
     });

@@ -38,7 +38,7 @@ const newScheduleOneIn = 4;
 
 export function createCoverageGuide(original: Scenario): CoverageGuide {
   const scenario = withRandomFaults(original);
-  if ((scenario.swarm?.triggered ?? "never") !== "never")
+  if ((scenario.randomFaults?.triggered ?? "never") !== "never")
     throw new RangeError(
       "a guided search times faults by the clock: remove randomFaults.triggered, or --guided",
     );
@@ -60,7 +60,7 @@ export function createCoverageGuide(original: Scenario): CoverageGuide {
   };
   const mutationContext = {
     ...context,
-    ...scenario.swarm,
+    ...scenario.randomFaults,
     machines,
     zones: zones.map(({ name }) => name),
     duration,
@@ -95,7 +95,7 @@ export function createCoverageGuide(original: Scenario): CoverageGuide {
  * `modifyCase`).
  */
 const withRandomFaults = (scenario: Scenario): Scenario =>
-  scenario.swarm === undefined && scenario.priorities === undefined
+  scenario.randomFaults === undefined && scenario.priorities === undefined
     ? underRandomFaults(scenario, 1)
     : scenario;
 
@@ -105,7 +105,7 @@ const scoreEntry = ({ newCoverage, mutationCount }: CorpusEntry): number =>
 
 /** Returns the scenario with these faults added to its own, and with random faults turned off. */
 export function withExtraFaults(scenario: Scenario, faults: readonly FaultSpec[]): Scenario {
-  const { swarm: _, priorities: __, ...rest } = withRandomFaults(scenario);
+  const { randomFaults: _, priorities: __, ...rest } = withRandomFaults(scenario);
   return {
     ...rest,
     guidedFaults: faults.length,

@@ -15,7 +15,7 @@ export function replaceFaults(
   faults: readonly FaultSpec[],
   lateHeals?: Case["lateHeals"],
 ): Scenario {
-  const { swarm: _, priorities: __, answer: ___, ...rest } = withoutControlRuns(scenario);
+  const { randomFaults: _, priorities: __, answer: ___, ...rest } = withoutControlRuns(scenario);
   const topology = fitPlacementToFaults(rest.topology, faults);
   const cases = rest.cases.map((each) => ({
     ...withoutOwnFaults(each, "faults"),
@@ -29,7 +29,7 @@ export function replaceFaults(
  * they are dropped even from a scenario file, and other checks may have nothing to examine.
  */
 export function removeFaults({
-  swarm: _,
+  randomFaults: _,
   priorities: __,
   answer: ___,
   ...rest

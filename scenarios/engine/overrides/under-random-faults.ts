@@ -11,8 +11,8 @@ import { keepCases } from "./own-expectations.ts";
  * again, even if the scenario's own random faults are a rate.
  */
 export function underRandomFaults(scenario: Scenario, intensity: number): Scenario {
-  const { isRate: _, ...options } = scenario.swarm ?? {};
-  return { ...withSoundCases(scenario), swarm: { ...options, intensity } };
+  const { isRate: _, ...options } = scenario.randomFaults ?? {};
+  return { ...withSoundCases(scenario), randomFaults: { ...options, intensity } };
 }
 
 /**

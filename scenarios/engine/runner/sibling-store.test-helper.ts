@@ -50,7 +50,6 @@ export function siblingStore(): System {
     name: "sibling-store",
     settings: [],
     with: () => siblingStore(),
-    posture: () => undefined,
     deploy: ({ zones }) => ({
       machines: [{ name: "store", zone: zones[0]!.name }],
       placements: [place({ address, machine: "store", role: store, setup: {} })],

@@ -1,7 +1,7 @@
 /** Preloaded items exist when the workload starts, whichever consumers follow the table's log. */
 
 import test from "ava";
-import type { FinalProperty } from "../../../properties/contracts/property.ts";
+import type { FinalCheck } from "../../../properties/contracts/property.ts";
 import { consumersCaughtUp } from "../../../properties/systems/dynamodb/finals/consumers-caught-up.ts";
 import { regionsConverge } from "../../../properties/systems/dynamodb/finals/regions-converge.ts";
 import { streamConsumersMatchTables } from "../../../properties/systems/dynamodb/finals/stream-consumers-match-tables.ts";
@@ -18,7 +18,7 @@ interface Told {
    * Checks that log consumers received every later write, and do not report preloaded items as
    * missing.
    */
-  readonly judged?: readonly FinalProperty[];
+  readonly judged?: readonly FinalCheck[];
 }
 
 const stream = "new-and-old-images";

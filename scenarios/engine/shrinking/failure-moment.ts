@@ -3,7 +3,7 @@
  * subject, such as the acknowledgment of a write that is lost much later.
  */
 
-import { type HistoryProperty, runCheck } from "../../../properties/contracts/property.ts";
+import { type HistoryCheck, runCheck } from "../../../properties/contracts/property.ts";
 import type { PropertyResult } from "../../../properties/results/run-result.ts";
 import type { History, Operation } from "../../../sim/client/history.ts";
 
@@ -19,7 +19,7 @@ export interface FailureMoment {
 /** @param check the check that failed, if it examines the history */
 export function findFailureMoment(
   { kind, aspect, at, reason, operations: ids, isNumeric }: PropertyResult,
-  check: HistoryProperty | undefined,
+  check: HistoryCheck | undefined,
   history: History,
 ): FailureMoment {
   const named = [...reason.matchAll(/\br(\d+)\b/g)].map(([, id]) => Number(id));
@@ -40,7 +40,7 @@ const maxFinalReads = 12;
 
 /** Uses the last final read of each cited item, or of every item if none is cited. */
 function findInFinalReads(
-  check: HistoryProperty,
+  check: HistoryCheck,
   history: History,
   cited: readonly Operation[],
 ): FailureMoment {

@@ -27,7 +27,7 @@ export function scriptedScenario(
   const {
     workload,
     tenants,
-    swarm: _swarm,
+    randomFaults: _randomFaults,
     draws: _draws,
     generate: _generate,
     priorities: _priorities,

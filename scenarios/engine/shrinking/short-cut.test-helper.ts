@@ -1,7 +1,7 @@
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { zipf } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
-import { cut } from "../../../sim/faults/cut.ts";
+import { networkPartition } from "../../../sim/faults/cut.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import minorityCut from "../../catalog/generated/network-partition.generated.ts";
 
@@ -15,6 +15,6 @@ export const briefPartition = {
     writes: 0.5,
     keys: zipf({ keys: 20, exponent: 0.99 }),
   }),
-  faults: [cut({ groups: [["a"], ["b", "c"]], from: seconds(1), until: seconds(4) })],
+  faults: [networkPartition({ groups: [["a"], ["b", "c"]], from: seconds(1), until: seconds(4) })],
   duration: seconds(5),
 };

@@ -3,7 +3,7 @@ import {
   CheckFailure,
   dynamodb,
   everySeedHolds,
-  type HistoryProperty,
+  type HistoryCheck,
   holds,
   linearizable,
   ms,
@@ -39,7 +39,7 @@ function shrinkRun(
 
 test("a missing write-back shrinks to one write, two reads and the lost messages [slow]", (t) => {
   const { script, before, isMinimal } = shrinkRun(
-    { ...abd, swarm: { intensity: 3 } },
+    { ...abd, randomFaults: { intensity: 3 } },
     "linearizable",
     42,
   )!;
@@ -60,11 +60,11 @@ test("a missing write-back shrinks to one write, two reads and the lost messages
 });
 
 test("error.shrunk carries its draws, so it fails again, also in check mode [slow]", (t) => {
-  const { least, message } = t.throws(() => everySeedHolds(abd, { seeds: [42], weather: 3 }), {
+  const { shrunk, message } = t.throws(() => everySeedHolds(abd, { seeds: [42], weather: 3 }), {
     instanceOf: CheckFailure,
   });
   t.regex(message, /\nShrunk to 3 requests and 1 fault in /);
-  t.is(simulate(least, { seed: 42, check: true }).verdict, "broken");
+  t.is(simulate(shrunk, { seed: 42, check: true }).verdict, "broken");
 });
 
 test("a duplicated Cassandra request among many faults shrinks to at most two faults [slow]", (t) => {
@@ -82,7 +82,7 @@ test("a duplicated Cassandra request among many faults shrinks to at most two fa
       reads: "SERIAL",
       keys: uniformKeys({ keys: 3 }),
     }),
-    swarm: { intensity: 8 },
+    randomFaults: { intensity: 8 },
     duration: seconds(16),
     settle: seconds(12),
     cases: [{ system, expect: [holds(linearizable)] }],
@@ -109,7 +109,7 @@ const slowWrites = defineHistoryCheck({
   },
 });
 
-const farZones = (property: HistoryProperty): Scenario => ({
+const farZones = (property: HistoryCheck): Scenario => ({
   ...abd,
   topology: {
     ...abd.topology,

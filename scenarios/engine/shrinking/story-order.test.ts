@@ -9,7 +9,7 @@ import {
   emptyStore,
   everySeedHolds,
   fuzz,
-  type HistoryProperty,
+  type HistoryCheck,
   holds,
   type ItemStore,
   ms,
@@ -87,7 +87,7 @@ function createVolatileStore({ hangsAfterRestart = false } = {}) {
   });
 }
 
-const crashAtEnd = (check: HistoryProperty, system = createVolatileStore()): Scenario => ({
+const crashAtEnd = (check: HistoryCheck, system = createVolatileStore()): Scenario => ({
   ...abd,
   duration: seconds(1),
   faults: [crash({ machine: "node", from: ms(990), until: ms(1_000) })],

@@ -4,7 +4,7 @@
  * kind.
  */
 
-import type { HistoryProperty } from "../../../properties/contracts/property.ts";
+import type { HistoryCheck } from "../../../properties/contracts/property.ts";
 import { getSystemChecks, getSystemDriver } from "../../../properties/contracts/system-checks.ts";
 import { recordHistory } from "../../../properties/recorders/history-recorder.ts";
 import { leaseOver, recordStatuses } from "../../../properties/recorders/status-recorder.ts";
@@ -82,7 +82,7 @@ function observeScript(target: ShrinkTarget, script: Script) {
   const found = properties.find((each) => isTargetFailure(each, property));
   const check = [...chosen.expect, ...guarantees]
     .map((each) => each.property)
-    .find((each): each is HistoryProperty => each.name === property && each.kind === "history");
+    .find((each): each is HistoryCheck => each.name === property && each.kind === "history");
   return {
     operations: history!.history().operations,
     statuses: statuses!.statuses(end),

@@ -36,8 +36,7 @@ export const describeFailure = (error: unknown): string =>
  * The error thrown when a check fails. It carries the minimal scenario that reproduces the failure.
  */
 export class CheckFailure extends Error {
-  /** Released programs may test for this name. */
-  override readonly name = "BrokenPromise";
+  override readonly name = "CheckFailure";
   /** The name of the failed check. */
   readonly property: string;
   readonly seed: number;
@@ -81,34 +80,12 @@ export class CheckFailure extends Error {
     return (this.#shrunk ??= this.#findShrunk());
   }
 
-  override toString(): string {
-    return `CheckFailure: ${this.message}`;
-  }
-
   /** JSON has the fields although they are not enumerable. */
   toJSON(): object {
     const { name, property, seed, settings, result, shrunk } = this;
     return { name, property, seed, settings, result, shrunk };
   }
-
-  /** @deprecated Use `settings`. */
-  get changes(): Readonly<Record<string, string>> {
-    return this.settings;
-  }
-
-  /** @deprecated Use `shrunk`. */
-  get least(): Scenario {
-    return this.shrunk;
-  }
 }
-
-/**
- * @deprecated Use `CheckFailure`.
- * @alias
- */
-export const BrokenPromise: typeof CheckFailure = CheckFailure;
-/** @deprecated Use `CheckFailure`. */
-export type BrokenPromise = CheckFailure;
 
 /**
  * A check that failed: the scenario's case in which it failed (`chosen`) and its result (`row`).

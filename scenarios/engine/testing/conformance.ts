@@ -124,7 +124,7 @@ function createRunner(system: System, options: ConformanceOptions): Runner {
         },
         workload,
         faults,
-        ...(randomFaults === undefined ? {} : { swarm: { intensity: randomFaults } }),
+        ...(randomFaults === undefined ? {} : { randomFaults: { intensity: randomFaults } }),
         duration: seconds(4),
         seeds: { first: 1, count: 1 },
         cases: [{ system: runRequest.system ?? system, expect }],

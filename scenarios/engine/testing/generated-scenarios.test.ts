@@ -12,7 +12,7 @@ import { topologies } from "./topologies.ts";
 
 const scenarios = generatedScenarios({
   system: dynamodb(),
-  promises: [linearizable],
+  checks: [linearizable],
   settings: { names: ["leaderLease"] },
   faults: { intensity: 4 },
 });

@@ -23,9 +23,7 @@ import { topologies } from "./topologies.ts";
 export interface ScenarioOptions {
   readonly system: System;
   /** Checks that must pass in every run. Invariants are always checked as well. */
-  readonly checks?: readonly Property[];
-  /** @deprecated Use `checks`. */
-  readonly promises?: readonly Property[];
+  readonly checks: readonly Property[];
   /** Default: `topologies()`. */
   readonly topology?: Arbitrary<Topology>;
   /** Default: `scriptedWorkloads` of up to 60 requests. */
@@ -46,7 +44,6 @@ const optionKeys: OptionKeys<ScenarioOptions> = {
   duration: true,
   faults: scheduleKeys,
   settings: changeKeys,
-  promises: "checks",
 };
 
 /** The parameters for which a workload is generated. */
@@ -63,7 +60,7 @@ export interface WorkloadContext {
  */
 export function generatedScenarios(options: ScenarioOptions): Arbitrary<Scenario> {
   validateOptions("generatedScenarios", options, optionKeys);
-  if ((options.checks ?? options.promises) === undefined)
+  if (options.checks === undefined)
     throw new RangeError('generatedScenarios() needs the option "checks", such as [linearizable]');
   const { system, settings } = options;
   const changes = settings === undefined ? fc.constant({}) : settingChanges(system, settings);
@@ -83,7 +80,7 @@ export function generatedScenarios(options: ScenarioOptions): Arbitrary<Scenario
 const defaultDuration = seconds(5);
 
 function createBaseScenario(
-  { promises = [], checks = promises, duration = defaultDuration }: ScenarioOptions,
+  { checks, duration = defaultDuration }: ScenarioOptions,
   topology: Topology,
   system: System,
 ): Scenario {

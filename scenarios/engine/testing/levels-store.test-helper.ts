@@ -89,7 +89,6 @@ export function levelsStore(): System {
     name: "levels-store",
     settings: [],
     with: () => levelsStore(),
-    posture: () => undefined,
     deploy: ({ zones }) => ({
       machines: [{ name: "store", zone: zones[0]!.name }],
       placements: [place({ address, machine: "store", role: store, setup: {} })],

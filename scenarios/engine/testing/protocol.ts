@@ -69,8 +69,6 @@ export interface Protocol<Table extends Settings> {
   deploy(plan: Plan, values: Values<Table>): Deployment;
   /** The roles' rows in the report's timeline: `statusOf(role, …)`, or a list for several roles. */
   readonly status?: StatusReader | readonly StatusReader[];
-  /** @deprecated Use `status` instead. */
-  readonly posture?: System["posture"];
   /**
    * Invariants to check after every step, and other checks. Defaults to the checks that apply to
    * every system.
@@ -92,7 +90,6 @@ const protocolKeys: OptionKeys<Protocol<Settings>> = {
   settings: true,
   deploy: true,
   status: true,
-  posture: false,
   checks: checkKeys,
   guarantees: guaranteeKeys,
   timing: acceptKeys(defaultTiming),
@@ -124,7 +121,7 @@ const wholeDeployment: SmallGroup & { readonly isWholeDeployment: true } = {
 export function protocol<Table extends Settings = Record<never, never>>(
   spec: Protocol<Table>,
 ): SystemUnderTest {
-  const { name, settings: table = {} as Table, posture, status, guarantees, timing } = spec;
+  const { name, settings: table = {} as Table, status, guarantees, timing } = spec;
   validateDeclarations(spec);
   validateOptions<Protocol<Settings>>("protocol", spec, {
     ...listOwnFields(spec),
@@ -137,7 +134,6 @@ export function protocol<Table extends Settings = Record<never, never>>(
       (each) => each.name !== "bug" || !["none", "off", "0"].includes(each.value),
     ),
     deploy: (plan) => spec.deploy(plan, values),
-    ...(posture && { posture }),
     with: (changes) => withValues({ ...values, ...parseSettingChanges(name, table, changes) }),
   });
   return attachUserChecks(

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import test from "ava";
 import { parse } from "yaml";
 import {
-  type FinalProperty,
+  type FinalCheck,
   runCheck,
   type World,
 } from "../../../properties/contracts/property.ts";
@@ -116,7 +116,7 @@ test("the maximum of every event can fail", (t) => {
     const events = [...marks.keys()].map((name) => `${name}: { max: 0 }`);
     const { expect } = build(`systems: ${system}, expect: { events: { ${events} } }`).cases[0]!;
     for (const [index, mark] of [...marks.values()].entries()) {
-      const check = expect[index]!.property as FinalProperty;
+      const check = expect[index]!.property as FinalCheck;
       const verdicts = [0, 1].map(
         (count) => runCheck(check, {} as World, new Map([[mark, count]])).verdict,
       );

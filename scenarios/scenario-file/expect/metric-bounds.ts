@@ -4,7 +4,7 @@ import { timesThatOf } from "../../../properties/checks/figures/figures.ts";
 import {
   defineMetricCheck,
   type Finding,
-  type MetricProperty,
+  type MetricCheck,
 } from "../../../properties/contracts/property.ts";
 import {
   checkMetric,
@@ -60,7 +60,7 @@ export interface BoundsContext {
 export function readMetricBounds(
   entry: Entry,
   { earlierCases = [], tenants = [], ...file }: BoundsContext = {},
-): FileExpectation & { readonly check: MetricProperty } {
+): FileExpectation & { readonly check: MetricCheck } {
   const key = toStandardMetric(entry.key);
   const dot = key.lastIndexOf(".");
   const [region, name] = dot < 0 ? [undefined, key] : [key.slice(0, dot), key.slice(dot + 1)];
@@ -78,7 +78,7 @@ export function readMetricBounds(
   const { min, max, because, source, violated } = entry.fields(
     isRatio ? ratioSchema : boundsSchema(metric),
   );
-  const finish = (plain: MetricProperty) => {
+  const finish = (plain: MetricCheck) => {
     const check = {
       ...plain,
       statement: because?.line() ?? plain.statement,
@@ -169,7 +169,7 @@ function readRatio(
   key: string,
   earlierCases: readonly string[],
   isTenantMetric: boolean,
-): MetricProperty {
+): MetricCheck {
   const { relativeTo, min, max } = entry.fields(ratioSchema);
   if (earlierCases.length === 0)
     relativeTo!.fail("relativeTo needs an earlier case: expected it in the expect of a later one");

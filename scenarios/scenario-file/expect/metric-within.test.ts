@@ -1,5 +1,5 @@
 import test from "ava";
-import { type MetricProperty, runCheck } from "../../../properties/contracts/property.ts";
+import { type MetricCheck, runCheck } from "../../../properties/contracts/property.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { holds, type Scenario } from "../../engine/scenario.ts";
 import { everySeedHolds } from "../../engine/testing/every-seed-holds.ts";
@@ -10,7 +10,7 @@ import { metricWithin } from "./metric-within.ts";
 const brief = { workload: { rate: "10/s" }, duration: "4s" };
 const faults = [{ at: "1s", crash: "leader" }];
 
-const withChecks = (scenario: Scenario, ...checks: readonly MetricProperty[]): Scenario => ({
+const withChecks = (scenario: Scenario, ...checks: readonly MetricCheck[]): Scenario => ({
   ...scenario,
   cases: scenario.cases.map(({ column: _, ...each }) => ({ ...each, expect: checks.map(holds) })),
 });
@@ -72,7 +72,7 @@ test("an invalid bound is rejected", (t) => {
 });
 
 test("a bound names its metric, and has the unit of the measured value", (t) => {
-  const explain = (check: MetricProperty, value: number, unit: string): string =>
+  const explain = (check: MetricCheck, value: number, unit: string): string =>
     runCheck(check, { [check.metric!]: { value, unit } }, new Map()).reason.replaceAll(
       "\u00a0",
       " ",

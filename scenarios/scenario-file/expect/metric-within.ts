@@ -1,4 +1,4 @@
-import type { MetricProperty } from "../../../properties/contracts/property.ts";
+import type { MetricCheck } from "../../../properties/contracts/property.ts";
 import type {
   MetricName,
   TimeMetricName,
@@ -25,7 +25,7 @@ export interface MetricBounds<Value = number> {
 export function metricWithin<Name extends MetricName>(
   name: Name | `${string}.${Name}`,
   bounds: MetricBounds<Name extends TimeMetricName ? Duration : number>,
-): MetricProperty {
+): MetricCheck {
   validateOptions<MetricBounds>("metricWithin", bounds, { min: true, max: true });
   const isTime = findBoundedMetric(String(name).split(".").at(-1)!)?.unit === "time";
   const toText = (bound: unknown) =>

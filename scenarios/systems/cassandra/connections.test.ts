@@ -4,7 +4,7 @@ import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { scriptedWorkload } from "../../../sim/client/workload/scripted-workload.ts";
 import { clockJump } from "../../../sim/faults/clock-jump.ts";
 import { crash } from "../../../sim/faults/crash.ts";
-import { cut } from "../../../sim/faults/cut.ts";
+import { networkPartition } from "../../../sim/faults/cut.ts";
 import { kill } from "../../../sim/faults/kill.ts";
 import { packetLoss } from "../../../sim/faults/packet-loss.ts";
 import { pause } from "../../../sim/faults/pause.ts";
@@ -50,7 +50,10 @@ const listErrors = (failed: readonly Operation[]) => [...new Set(failed.map(({ e
 
 for (const [situation, fault] of [
   ["1% packet loss", packetLoss({ share: 0.01, ...between(500, 9_500) })],
-  ["a 200 ms partition", cut({ groups: [["a"], ["b", "c"]], ...between(5_100, 5_300) })],
+  [
+    "a 200 ms partition",
+    networkPartition({ groups: [["a"], ["b", "c"]], ...between(5_100, 5_300) }),
+  ],
 ] as const) {
   test(`Cassandra only delays requests during ${situation} [slow]`, (t) => {
     for (const seed of [1, 2, 3]) {
@@ -126,7 +129,7 @@ test("a driver's clients fail at once if it is killed, and time out if it is sil
   t.true(listErrors(run([crash(outage)], 5).failed).includes("time-out"));
 });
 
-const partition = cut({ groups: [["a"], ["b", "c"]], ...between(1_000, 45_000) });
+const partition = networkPartition({ groups: [["a"], ["b", "c"]], ...between(1_000, 45_000) });
 
 test("at ONE, the minority side times out until one silent replica has ten requests in flight [slow]", (t) => {
   const all = run([partition], 45, atOne).failed;

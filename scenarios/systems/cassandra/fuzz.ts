@@ -5,7 +5,7 @@ import {
   computeRecoveryTime,
   computeReplayTime,
 } from "../../../properties/systems/cassandra/timing.ts";
-import { cut } from "../../../sim/faults/cut.ts";
+import { networkPartition } from "../../../sim/faults/cut.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { constant } from "../../../sim/kernel/random/distribution.ts";
 import type { RandomStream } from "../../../sim/kernel/random/random.ts";
@@ -60,7 +60,7 @@ const drawBaseRun: FuzzGenerator = (random, transport = "datagrams") => {
     faults: oneIn(random, 4)
       ? drawFlakyLinks(random, zones, duration)
       : drawRingDegradation(random, zones, duration),
-    swarm: {
+    randomFaults: {
       timing: { failover: ms(pick(random, [150, 400])), rebuild: ms(1) },
       // In half of the runs, random faults continue to the end of the workload (no `tail`).
       // Otherwise later writes would overwrite the effects of the last faults.
@@ -99,7 +99,9 @@ function drawFlakyLinks(
   const faults: FaultSpec[] = [];
   for (let from = 20; from < toMs(duration) - 60; from += drawInteger(random, 30, 70)) {
     const [machine, ...others] = shuffled(random, machines);
-    faults.push(cut({ groups: [[machine!], others], from: ms(from), until: ms(from + 40) }));
+    faults.push(
+      networkPartition({ groups: [[machine!], others], from: ms(from), until: ms(from + 40) }),
+    );
   }
   return faults;
 }

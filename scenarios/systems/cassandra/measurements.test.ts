@@ -119,7 +119,7 @@ test.serial("random faults keep their quick restarts, also after shrinking", asy
   );
   for (const [scenario, rounds] of [
     [written, 8],
-    [{ ...written, swarm: { intensity: 1 } }, 0],
+    [{ ...written, randomFaults: { intensity: 1 } }, 0],
   ] as const) {
     const assemble = (each: typeof written) =>
       prepare(each, { seed: 1, changes: {} })[0]!.assembled;

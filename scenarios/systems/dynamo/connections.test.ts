@@ -1,7 +1,7 @@
 import test from "ava";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { crash } from "../../../sim/faults/crash.ts";
-import { cut } from "../../../sim/faults/cut.ts";
+import { networkPartition } from "../../../sim/faults/cut.ts";
 import { kill } from "../../../sim/faults/kill.ts";
 import { packetLoss } from "../../../sim/faults/packet-loss.ts";
 import { pause } from "../../../sim/faults/pause.ts";
@@ -42,7 +42,10 @@ function run(fault: FaultSpec, machines: number, seed = 1, config: Partial<Confi
 
 for (const [situation, fault] of [
   ["1% packet loss", packetLoss({ share: 0.01, ...between(100, 3_900) })],
-  ["a 200 ms partition", cut({ groups: [["a"], ["b", "c"]], ...between(1_100, 1_300) })],
+  [
+    "a 200 ms partition",
+    networkPartition({ groups: [["a"], ["b", "c"]], ...between(1_100, 1_300) }),
+  ],
 ] as const) {
   test(`Dynamo only delays requests during ${situation} [slow]`, (t) => {
     for (const machines of [1, 2]) {

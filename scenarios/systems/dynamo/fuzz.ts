@@ -47,7 +47,7 @@ const drawBaseRun: FuzzGenerator = (random, transport = "datagrams") => {
     settle: settle as Duration,
     finalReads: ms(800),
     faults: drawRingDegradation(random, zones, duration),
-    swarm: {
+    randomFaults: {
       timing: { rebuild: ms(1) },
       // In half of the runs, random faults continue to the end of the workload (no `tail`).
       // Otherwise later writes would overwrite the effects of the last faults.

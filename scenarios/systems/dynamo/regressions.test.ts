@@ -1,7 +1,7 @@
 import test from "ava";
 import { clockOffset } from "../../../sim/faults/clock-offset.ts";
 import { crash } from "../../../sim/faults/crash.ts";
-import { cut } from "../../../sim/faults/cut.ts";
+import { networkPartition } from "../../../sim/faults/cut.ts";
 import { duplication } from "../../../sim/faults/duplication.ts";
 import { packetLoss } from "../../../sim/faults/packet-loss.ts";
 import { pause } from "../../../sim/faults/pause.ts";
@@ -64,7 +64,7 @@ for (const machine of ["storage-a-1", "load-balancer-a"]) {
         workload: createWorkload({ put: 1 }),
         faults: [
           duplication({ share: 1, delay: ms(900), ...between(400, 790) }),
-          cut({ groups: [["a"], ["b", "c"]], ...partition }),
+          networkPartition({ groups: [["a"], ["b", "c"]], ...partition }),
           crash({ machine, ...between(800, 810) }),
         ],
       });

@@ -3,7 +3,7 @@ import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";
-import { cut } from "../../../sim/faults/cut.ts";
+import { networkPartition } from "../../../sim/faults/cut.ts";
 import { kill } from "../../../sim/faults/kill.ts";
 import { packetLoss } from "../../../sim/faults/packet-loss.ts";
 import { pause } from "../../../sim/faults/pause.ts";
@@ -77,7 +77,7 @@ for (const [name, deployment] of Object.entries(deployments)) {
   const { leader } = deployment;
   const briefFaults = {
     "1% packet loss": packetLoss({ share: 0.01, ...outage }),
-    "a 200 ms partition of the leader's zone": cut({
+    "a 200 ms partition of the leader's zone": networkPartition({
       groups: [["a"], ["b", "c"]],
       from: ms(2_100),
       until: ms(2_300),

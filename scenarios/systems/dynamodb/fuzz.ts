@@ -57,7 +57,7 @@ function completeRun(run: FuzzRun, transport: Transport): FuzzRun {
   return {
     ...run,
     topology: { ...run.topology, transport },
-    swarm: { ...run.swarm, kinds },
+    randomFaults: { ...run.randomFaults, kinds },
     system: underTest(run.system, checks, dynamodbDriver),
   };
 }

@@ -89,7 +89,6 @@ export const fleetKeys: OptionKeys<FleetOptions> = {
     via: true,
     ...readerKeys,
     bug: true,
-    mistake: "bug",
   },
   transactions: { coordinatorsPerZone: true, ledgerPartitions: true },
 };

@@ -2,7 +2,7 @@ import test from "ava";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { clockDrift } from "../../../sim/faults/clock-drift.ts";
 import { crash } from "../../../sim/faults/crash.ts";
-import { cut } from "../../../sim/faults/cut.ts";
+import { networkPartition } from "../../../sim/faults/cut.ts";
 import { restart } from "../../../sim/faults/restart.ts";
 import { wipe } from "../../../sim/faults/wipe.ts";
 import { ms } from "../../../sim/kernel/time.ts";
@@ -121,7 +121,7 @@ test("a member resyncs if the others have lost entries before its commit point",
     system: mongodb({ ...quick, majorityJournaled: false, journalCommitInterval: ms(500) }),
     workload,
     faults: [
-      cut({ groups: [["a"], ["b", "c"]], ...between(900, 1_900) }),
+      networkPartition({ groups: [["a"], ["b", "c"]], ...between(900, 1_900) }),
       crash({ machine: "storage-b-1", ...between(900, 950) }),
       crash({ machine: "storage-c-1", ...between(900, 950) }),
     ],

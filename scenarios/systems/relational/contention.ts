@@ -47,6 +47,6 @@ export const drawContentionRun: FuzzGenerator = (random) => {
     client: { timeout: ms(400), attempts: 2 },
     duration: ms(2_000),
     finalReads: ms(600),
-    swarm: { kinds: ["slow-disk", "reordering", "duplication"] },
+    randomFaults: { kinds: ["slow-disk", "reordering", "duplication"] },
   };
 };

@@ -1,7 +1,7 @@
 import test from "ava";
 import { relationalChecks } from "../../../properties/systems/relational/checks.ts";
 import { crash } from "../../../sim/faults/crash.ts";
-import { cut } from "../../../sim/faults/cut.ts";
+import { networkPartition } from "../../../sim/faults/cut.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import type { Options } from "../../../sim/systems/relational/system.ts";
@@ -49,7 +49,7 @@ test("an asynchronous primary outlives both standbys only with a dedicated lock 
 test("with a dedicated lock service, a lagging standby yields to one that is ahead", (t) => {
   for (const lagging of ["storage-b-1", "storage-c-1"]) {
     const { result, lateWrites } = run({}, [
-      cut({ groups: [["storage-a-1"], [lagging]], ...between(500, 2_000) }),
+      networkPartition({ groups: [["storage-a-1"], [lagging]], ...between(500, 2_000) }),
       crash({ machine: "storage-a-1", ...between(1_500, 4_000) }),
     ]);
     t.deepEqual(listFailures(result), []);

@@ -1,7 +1,7 @@
 import test from "ava";
 import type { Operation } from "../../../sim/client/history.ts";
 import { crash } from "../../../sim/faults/crash.ts";
-import { cut } from "../../../sim/faults/cut.ts";
+import { networkPartition } from "../../../sim/faults/cut.ts";
 import { restart } from "../../../sim/faults/restart.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
@@ -56,7 +56,9 @@ test("a rolling restart interrupts writes only briefly", (t) => {
 });
 
 test("an isolated primary demotes itself after loop_wait and retry_timeout", (t) => {
-  const faults = [cut({ groups: [["storage-a-1"], standbys], ...between(100, 29_000) })];
+  const faults = [
+    networkPartition({ groups: [["storage-a-1"], standbys], ...between(100, 29_000) }),
+  ];
   const findLastWrite = (options: Options): number =>
     Math.round(run({ synchronousStandbys: 0, ...options }, faults, 28).times.at(-1)! / 1e6);
   t.is(findLastWrite({}), 20);
@@ -64,7 +66,9 @@ test("an isolated primary demotes itself after loop_wait and retry_timeout", (t)
 });
 
 test("a primary retries a renewal, so a partition shorter than retry_timeout does not demote it", (t) => {
-  const faults = [cut({ groups: [["storage-a-1"], standbys], ...between(9_000, 17_000) })];
+  const faults = [
+    networkPartition({ groups: [["storage-a-1"], standbys], ...between(9_000, 17_000) }),
+  ];
   t.true(run({ synchronousStandbys: 0 }, faults, 25).outage < seconds(1));
 });
 

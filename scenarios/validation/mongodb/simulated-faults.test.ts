@@ -1,6 +1,6 @@
 import test from "ava";
 import { crash } from "../../../sim/faults/crash.ts";
-import { cut } from "../../../sim/faults/cut.ts";
+import { networkPartition } from "../../../sim/faults/cut.ts";
 import { restart } from "../../../sim/faults/restart.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import {
@@ -89,7 +89,7 @@ test("a driver notices a primary that restarts between two of its checks", (t) =
 test("replication resumes with the first retransmission after a short network partition", (t) => {
   const groups = [["a"], ["b", "c"]];
   const { outcome } = simulateIncrements({}, [
-    cut({ groups, from: seconds(3), until: seconds(5) }),
+    networkPartition({ groups, from: seconds(3), until: seconds(5) }),
   ]);
   // The oplog stream retransmits 0.2, 0.6, 1.4 and 3 s after its first loss.
   t.true(outcome.outage > 2.9 && outcome.outage < 3.3, `${outcome.outage} s`);

@@ -168,14 +168,3 @@ test("sending to an unknown address is reported as a bug in the sender", (t) => 
   const error = t.throws(() => simulate({ a: lost }).runUntil(at(ms(1))));
   t.is(error?.message, 'a sent a message to "x", but no role has that address');
 });
-
-test("a fault can still filter messages through the deprecated judge method", (t) => {
-  const role = listener();
-  const { filter, ...rest } = createFilterFault(0, 1_000, (_from, _to, verdict) => {
-    verdict.copies++;
-  });
-  const faults = [{ ...rest, judge: filter! }];
-  const simulation = simulate({ a: burst(1), b: role }, { faults });
-  simulation.runUntil(at(seconds(1)));
-  t.deepEqual(readEventLogs(simulation, role)[0]?.length, 2);
-});

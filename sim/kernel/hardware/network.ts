@@ -255,8 +255,7 @@ export class Network implements Wire {
       // A fault is credited with a message even if an earlier one has dropped it too.
       verdict.drop = verdict.reset = false;
       const kind = kinds?.find((each) => each === fault.message) ?? message;
-      if (fault.filter) fault.filter(sender, receiver, verdict, random, this.run.now, kind);
-      else fault.judge?.(sender, receiver, verdict, random, this.run.now);
+      fault.filter!(sender, receiver, verdict, random, this.run.now, kind);
       // A connection discards duplicates.
       const isCopied = verdict.copies > copies && this.connections === undefined;
       const isChanged = verdict.drop || verdict.reset || verdict.delay > delay || isCopied;

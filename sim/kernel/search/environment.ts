@@ -21,16 +21,12 @@ export interface ExternalRequest {
 export interface SearchStep {
   /** The index of the player that took the step. */
   readonly actor: number;
-  /** @deprecated Use `actor`. */
-  readonly who: number;
   /** The event that was handled or lost. Undefined for a crash or a restart. */
   readonly event: Event<AnyMessage, unknown> | undefined;
   readonly effects: readonly Effect<AnyMessage, unknown>[];
   readonly now: LocalTime;
   /** The index of the environment request that caused this step, or -1. */
   readonly requestIndex: number;
-  /** @deprecated Use `requestIndex`. */
-  readonly asking: number;
   /** The player's state before the step, or undefined if it was down. */
   readonly before: unknown;
   /** Returns a player's state, or undefined if it is down. */

@@ -43,14 +43,6 @@ export class TriedStep implements SearchStep {
     return this.choice.actor;
   }
 
-  get who(): number {
-    return this.actor;
-  }
-
-  get asking(): number {
-    return this.requestIndex;
-  }
-
   get event(): Event<AnyMessage, unknown> | undefined {
     if (this.choice.kind === "crash" || this.choice.kind === "restart") return undefined;
     return this.rows.local.eventOf(this.happening);

@@ -1,6 +1,6 @@
 import test from "ava";
 import { crash } from "../../faults/crash.ts";
-import { cut } from "../../faults/cut.ts";
+import { networkPartition } from "../../faults/cut.ts";
 import { createFault, type FaultSpec } from "../../faults/schedule.ts";
 import { constant } from "../../kernel/random/distribution.ts";
 import type { Address, Role } from "../../kernel/role.ts";
@@ -133,7 +133,11 @@ test("after a failover, no acknowledged write is lost and no read is stale", (t)
 });
 
 test("a partitioned leader acknowledges no write that is later lost, unless the write quorum is 1", (t) => {
-  const alone = cut({ groups: [["a"], ["b", "c"]], from: seconds(2), until: seconds(6) });
+  const alone = networkPartition({
+    groups: [["a"], ["b", "c"]],
+    from: seconds(2),
+    until: seconds(6),
+  });
   const { reads } = run(1, [alone]).state;
   t.true(reads.length > 500);
   t.true(reads.every(({ written, read }) => read === written));

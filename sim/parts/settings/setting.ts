@@ -49,13 +49,9 @@ export type Values<Table extends Settings> = {
 export interface Bounds<T> {
   readonly min?: T;
   readonly max?: T;
-  /** @deprecated Use `min`. */
-  readonly least?: T;
-  /** @deprecated Use `max`. */
-  readonly most?: T;
 }
 
-const boundKeys = { min: true, max: true, least: "min", most: "max" } as const;
+const boundKeys = { min: true, max: true } as const;
 
 const definitionKeys = {
   default: true,
@@ -90,8 +86,7 @@ export function duration(
     orNever: true,
     unlimited: true,
   });
-  const { least, most = maxDuration, min = least, max = most, ...others } = options;
-  const { orNever = false, unlimited, ...definition } = others;
+  const { min, max = maxDuration, orNever = false, unlimited, ...definition } = options;
   return {
     ...definition,
     unit: "time",
@@ -111,7 +106,7 @@ export function duration(
 
 export function count(options: SettingDefinition<number> & Bounds<number>): Setting<number> {
   validateOptions("count", options, { ...definitionKeys, ...boundKeys });
-  const { least = 0, most = 1e15, min = least, max = most, ...definition } = options;
+  const { min = 0, max = 1e15, ...definition } = options;
   return {
     ...definition,
     unit: "count",

@@ -2,7 +2,7 @@
 
 import test from "ava";
 import { crash } from "../../faults/crash.ts";
-import { cut } from "../../faults/cut.ts";
+import { networkPartition } from "../../faults/cut.ts";
 import type { Address } from "../../kernel/role.ts";
 import { ms, seconds } from "../../kernel/time.ts";
 import { dnsService } from "./dns-service.ts";
@@ -77,7 +77,9 @@ test("cleanup that keeps referenced plans does not delete the older plan", (t) =
 });
 
 test("an unanswered request is retried until the network partition ends", (t) => {
-  const faults = [cut({ groups: [["enactor-a"], ["dns"]], from: seconds(4), until: seconds(6) })];
+  const faults = [
+    networkPartition({ groups: [["enactor-a"], ["dns"]], from: seconds(4), until: seconds(6) }),
+  ];
   const simulation = runDns(seconds(12), { faults });
   const [a] = simulation.world.instancesOf(enactor);
   t.is(a!.state.application, undefined, "over before its next turn");

@@ -3,8 +3,8 @@
  */
 
 import {
-  type FinalProperty,
-  type HistoryProperty,
+  type FinalCheck,
+  type HistoryCheck,
   runCheck,
 } from "../../../properties/contracts/property.ts";
 import { drawSchedule } from "../../../properties/generators/fault-schedule.ts";
@@ -156,7 +156,7 @@ export function documentRegion({
       );
     },
     /** Runs the checks and returns the violations and the amount of data checked. */
-    runChecks(properties: readonly (HistoryProperty | FinalProperty)[] = []) {
+    runChecks(properties: readonly (HistoryCheck | FinalCheck)[] = []) {
       const findings = [
         ...watch.findings(simulation.world).map(({ invariant, finding }) => ({
           name: invariant.name,

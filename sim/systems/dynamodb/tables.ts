@@ -2,7 +2,6 @@
 
 import type { Duration } from "../../kernel/time.ts";
 import type { TableKeyNames } from "../../parts/items/primary-key.ts";
-import { readField } from "../../parts/settings/released-fields.ts";
 import type { ScalingPolicy } from "./auto-scaling/target-tracking.ts";
 
 /** Warm throughput: the units per second that a pre-warmed table can serve immediately. */
@@ -123,8 +122,6 @@ export interface DocumentKeys {
   readonly sort: readonly KeyAttribute[];
   /** "all", which is the default, or attribute names that include all keys. */
   readonly projection?: "all" | readonly string[];
-  /** @deprecated Use `projection`. */
-  readonly shows?: "all" | readonly string[];
 }
 
 export interface KeyAttribute {
@@ -240,4 +237,4 @@ export interface RegionalReplica {
   readonly regions: readonly string[];
 }
 
-export const getProjection = (keys: DocumentKeys) => readField(keys, "projection") ?? "all";
+export const getProjection = (keys: DocumentKeys) => keys.projection ?? "all";

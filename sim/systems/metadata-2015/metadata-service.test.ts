@@ -1,5 +1,5 @@
 import test from "ava";
-import { cut } from "../../faults/cut.ts";
+import { networkPartition } from "../../faults/cut.ts";
 import { ms, seconds } from "../../kernel/time.ts";
 import { computeListTime, computePushTime, computeSteadyStateLoad } from "./costs.ts";
 import { countMark, runFleet, statesOf } from "./fleet.test-helper.ts";
@@ -7,7 +7,7 @@ import { metadataService } from "./metadata-service.ts";
 import { configure } from "./settings.ts";
 
 const apart = (from: number, until: number) =>
-  cut({ groups: [["metadata"], ["a"]], from: seconds(from), until: seconds(until) });
+  networkPartition({ groups: [["metadata"], ["a"]], from: seconds(from), until: seconds(until) });
 
 test("the defaults load the service to 60%, and to a fifth of that without indexes", (t) => {
   t.is(computeListTime(configure()), ms(200));

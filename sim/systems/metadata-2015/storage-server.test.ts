@@ -1,5 +1,5 @@
 import test from "ava";
-import { cut } from "../../faults/cut.ts";
+import { networkPartition } from "../../faults/cut.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import { ms, seconds } from "../../kernel/time.ts";
@@ -10,7 +10,7 @@ import { createServerState, type ServerState } from "./state.ts";
 import { serveItemRequest } from "./storage-server.ts";
 
 const apart = (from: number, until: number) =>
-  cut({ groups: [["metadata"], ["a"]], from: seconds(from), until: seconds(until) });
+  networkPartition({ groups: [["metadata"], ["a"]], from: seconds(from), until: seconds(until) });
 
 test("in a healthy fleet, every server keeps its lease without retries", (t) => {
   const simulation = runFleet(seconds(60), { servers: 5, mode: "check" });

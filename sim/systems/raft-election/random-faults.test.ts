@@ -1,6 +1,6 @@
 import test from "ava";
 import { crash } from "../../faults/crash.ts";
-import { cut } from "../../faults/cut.ts";
+import { networkPartition } from "../../faults/cut.ts";
 import { duplication } from "../../faults/duplication.ts";
 import { oneWayPartition } from "../../faults/one-way-cut.ts";
 import { packetLoss } from "../../faults/packet-loss.ts";
@@ -22,7 +22,7 @@ function randomFaults(random: RandomStream): readonly FaultSpec[] {
     const choices = [
       () => crash({ machine, ...spell }),
       () => pause({ machine, ...spell }),
-      () => cut({ groups: [[one!, rest[0]!], rest.slice(1)], ...spell }),
+      () => networkPartition({ groups: [[one!, rest[0]!], rest.slice(1)], ...spell }),
       () => oneWayPartition({ senders: [one!], receivers: rest.slice(0, 2), ...spell }),
       () => packetLoss({ share: 0.2, ...spell }),
       () => duplication({ share: 0.2, ...spell }),

@@ -1,6 +1,6 @@
 import test from "ava";
 import { crash } from "../../faults/crash.ts";
-import { cut } from "../../faults/cut.ts";
+import { networkPartition } from "../../faults/cut.ts";
 import { duplication } from "../../faults/duplication.ts";
 import { constant } from "../../kernel/random/distribution.ts";
 import type { Address } from "../../kernel/role.ts";
@@ -79,7 +79,9 @@ test("a candidate whose log is shorter than a majority's loses even if it starts
 });
 
 test("an isolated leader steps down for the leader elected in the meantime", (t) => {
-  const schedule = [cut({ groups: [["a"], ["b", "c"]], from: seconds(1), until: seconds(3) })];
+  const schedule = [
+    networkPartition({ groups: [["a"], ["b", "c"]], from: seconds(1), until: seconds(3) }),
+  ];
   const { simulation, wins } = run(seconds(2), { cluster: { firstLeader: "a" }, schedule });
   t.is(wins.length, 2);
   t.deepEqual(listRoles(simulation).filter((role) => role.startsWith("leader")).length, 2);

@@ -8,7 +8,7 @@ import { reportScript } from "../../../../reports/layout/page-scripts.generated.
 import leaderCrash from "../../../../scenarios/catalog/generated/leader-crash.generated.ts";
 import { replaceFaults } from "../../../../scenarios/engine/overrides/fault-replacement.ts";
 import { runScenario } from "../../../../scenarios/engine/run.ts";
-import { cut } from "../../../../sim/faults/cut.ts";
+import { networkPartition } from "../../../../sim/faults/cut.ts";
 import { ms } from "../../../../sim/kernel/time.ts";
 import { createTestCli } from "../../../commands.test-helper.ts";
 import { buildPage, linkTo, openLab, replayDownload, settle } from "./lab.test-helper.ts";
@@ -83,7 +83,11 @@ test.serial("a released link keeps its fingerprint [needs chromium]", async (t) 
   // The lab starts as soon as the part before the Terraform parser has loaded.
   t.true(compress(html.slice(0, html.indexOf("<!-- @cdktn/hcl2json"))) < 1_260_000);
   t.true(compress(html) < 3_260_000);
-  const partition = cut({ groups: [["b"], ["a", "c"]], from: ms(4_800), until: ms(8_800) });
+  const partition = networkPartition({
+    groups: [["b"], ["a", "c"]],
+    from: ms(4_800),
+    until: ms(8_800),
+  });
   const scenario = replaceFaults(leaderCrash, [...leaderCrash.faults, partition]);
   const changes = { leaderLease: "1s", "topology.timerPhases": "fixed" };
   const options = { seed: 7, changes, mode: "fast", record: false } as const;

@@ -1,12 +1,7 @@
 /** Cassandra orders the operations on a key only if every write to it is a lightweight transaction. */
 
 import { type History, isStrong, isWrite, type Operation } from "../../../../sim/client/history.ts";
-import {
-  defineHistoryCheck,
-  type HistoryCheck,
-  type HistoryProperty,
-  runCheck,
-} from "../../../contracts/property.ts";
+import { defineHistoryCheck, type HistoryCheck, runCheck } from "../../../contracts/property.ts";
 
 export const isConditionalWrite = ({ kind, condition }: Operation): boolean =>
   (kind === "put" || kind === "delete") && condition !== undefined;
@@ -25,7 +20,7 @@ export function findPlainKeys({ operations }: History): ReadonlySet<string> {
 }
 
 /** Applies a check to the conditional writes and serial reads of keys that have no plain writes. */
-export const restrictToSerial = (property: HistoryProperty): HistoryCheck =>
+export const restrictToSerial = (property: HistoryCheck): HistoryCheck =>
   defineHistoryCheck({
     ...property,
     check(history) {

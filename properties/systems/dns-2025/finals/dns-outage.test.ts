@@ -13,7 +13,7 @@ import {
   slowEnactor,
   type WorldOptions,
 } from "../../../../sim/systems/dns-2025/world.test-helper.ts";
-import { type FinalProperty, type Finding, runCheck } from "../../../contracts/property.ts";
+import { type FinalCheck, type Finding, runCheck } from "../../../contracts/property.ts";
 import { monitorInvariants } from "../../../recorders/invariant-monitor.ts";
 import { computeDnsMetrics } from "../checks.ts";
 import { activePlanExists } from "../invariants/active-plan-exists.ts";
@@ -27,7 +27,7 @@ const held = [slowEnactor("a", 41, 57, ms(380))];
 
 const finals = [dnsRegionalEndpointResolves, dnsPlansApplyInOrder, dnsClientsRecover];
 
-function judged(property: FinalProperty, options: WorldOptions, until = seconds(70)): Finding {
+function judged(property: FinalCheck, options: WorldOptions, until = seconds(70)): Finding {
   const { world, marks } = runDns(until, options);
   return runCheck(property, world, marks);
 }
@@ -162,7 +162,7 @@ test("recovery is unknown if a pool or an earlier outage could not be checked", 
     lastRejectedAt: dns.empty[0]!.until,
     cached: { addresses: ["a"] },
   };
-  const evaluate = (property: FinalProperty, poolCount: number, changes: object = {}) => {
+  const evaluate = (property: FinalCheck, poolCount: number, changes: object = {}) => {
     const playing = (role: unknown) =>
       role === dnsService
         ? [{ state: { ...dns, ...changes } }]

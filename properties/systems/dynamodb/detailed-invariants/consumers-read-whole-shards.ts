@@ -1,5 +1,4 @@
 import { streamConsumer } from "../../../../sim/systems/dynamodb/streams/consumer/consumer.ts";
-import { getConsumerBug } from "../../../../sim/systems/dynamodb/streams/consumer/spec.ts";
 import type { ConsumerRecord } from "../../../../sim/systems/dynamodb/streams/consumer/state.ts";
 import type { StreamApplied } from "../../../../sim/systems/dynamodb/streams/facts.ts";
 import type { PartitionShards, Shard } from "../../../../sim/systems/dynamodb/streams/shards.ts";
@@ -25,7 +24,7 @@ export const consumersReadWholeShards = defineInvariant({
     // These skip or repeat records on purpose.
     const mayDiscard =
       spec.maxAge !== undefined || (spec.failsDuring && spec.retries !== undefined);
-    const isExact = (spec.only ?? spec.poison ?? getConsumerBug(spec)) === undefined;
+    const isExact = (spec.only ?? spec.poison ?? spec.bug) === undefined;
     return spec.from !== "latest" && isExact && !mayDiscard && spec.idempotent !== false;
   },
   skipIfNothingChecked: true,

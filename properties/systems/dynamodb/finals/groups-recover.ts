@@ -7,7 +7,6 @@ import { listReplicationGroups, type ReplicationGroup } from "../groups/replicat
  * but no longer commits writes.
  */
 export const groupsRecover = defineFinalCheck({
-  isOfAnyLoad: true,
   name: "groups-recover",
   label: "replication groups recover",
   aspect: "availability",

@@ -19,7 +19,6 @@ import { formatRequestLabel } from "../request-label.ts";
  * instead. For your own protocol, adapt the check in `docs/example/gossip.mjs`.
  */
 export const replicasConverge = defineFinalCheck({
-  isOfAnyLoad: true,
   name: "replicas-converge",
   label: "replicas converge",
   aspect: "consistency",

@@ -49,7 +49,7 @@ function createGroup() {
     now = at;
     const { state, actor } = actors.get(name)!;
     change(state);
-    gauge.after({ actor, who: actor, event, effects: [] }, "", at as SimTime);
+    gauge.after({ actor, event, effects: [] }, "", at as SimTime);
   };
   const drift = (name: string, rate: number) => {
     actors.get(name)!.machine.rate = rate;

@@ -2,13 +2,13 @@
 
 import test from "ava";
 import { crash } from "../../../../sim/faults/crash.ts";
-import { cut } from "../../../../sim/faults/cut.ts";
+import { networkPartition } from "../../../../sim/faults/cut.ts";
 import type { FaultSpec } from "../../../../sim/faults/schedule.ts";
 import { seconds } from "../../../../sim/kernel/time.ts";
 import { type Bug, bugs } from "../../../../sim/systems/metadata-2015/bugs.ts";
 import { runFleet } from "../../../../sim/systems/metadata-2015/fleet.test-helper.ts";
 import type { Config } from "../../../../sim/systems/metadata-2015/settings.ts";
-import { type FinalProperty, type Finding, runCheck } from "../../../contracts/property.ts";
+import { type FinalCheck, type Finding, runCheck } from "../../../contracts/property.ts";
 import { metadataFleetRecovers } from "./metadata-fleet-recovers.ts";
 import { metadataLeasesWithinGrants } from "./metadata-leases-within-grants.ts";
 import { metadataOverloadEnds } from "./metadata-overload-ends.ts";
@@ -20,11 +20,13 @@ const timeline = { disruption, within: seconds(30), until: seconds(90) };
 const recovers = metadataFleetRecovers(timeline);
 const overloadEnds = metadataOverloadEnds(timeline);
 const constant = metadataWorkIsConstant({ stretch: seconds(4), until: timeline.until });
-const storm: readonly FaultSpec[] = [cut({ groups: [["metadata"], ["a"]], ...disruption })];
+const storm: readonly FaultSpec[] = [
+  networkPartition({ groups: [["metadata"], ["a"]], ...disruption }),
+];
 
 /** Thirty servers and one core, which is a quarter of the 2015 fleet model. */
 function runChecks(
-  property: FinalProperty,
+  property: FinalCheck,
   config: Partial<Config>,
   faults: readonly FaultSpec[] = storm,
   until = timeline.until,
@@ -94,7 +96,7 @@ test("the verdict is unknown if the service was overloaded before the disruption
   t.is(verdict, "unknown");
 });
 
-const catchers: Readonly<Record<Bug, { property: FinalProperty; config: Partial<Config> }>> = {
+const catchers: Readonly<Record<Bug, { property: FinalCheck; config: Partial<Config> }>> = {
   "serve-without-lease": { property: metadataServingRequiresALease, config: {} },
   "lease-from-receipt": { property: metadataLeasesWithinGrants, config: { indexesPerTable: 0 } },
   "full-list-to-the-lagging": { property: constant, config: { constantWork: true } },
@@ -111,6 +113,10 @@ for (const [name, { property, config }] of Object.entries(catchers)) {
 }
 
 test("an overload in the last, partial interval is found", (t) => {
-  const late = cut({ groups: [["metadata"], ["a"]], from: seconds(82), until: seconds(84) });
+  const late = networkPartition({
+    groups: [["metadata"], ["a"]],
+    from: seconds(82),
+    until: seconds(84),
+  });
   t.is(runChecks(overloadEnds, {}, [late]).verdict, "broken");
 });

@@ -30,7 +30,6 @@ import type { History, Operation } from "../../../../sim/client/history.ts";
 import { isServed, mayWrite } from "../../../../sim/client/request-classes.ts";
 import type { InvariantViolation } from "../../../../sim/kernel/assert.ts";
 import type { World } from "../../../../sim/kernel/observer.ts";
-import { readField } from "../../../../sim/parts/settings/released-fields.ts";
 import { findBreakReason } from "../../expectation.ts";
 import { decideExpectation, getChange } from "../../overrides/expectation-rule.ts";
 import { isValidForPrefix } from "../../overrides/shorten-scenario.ts";
@@ -217,7 +216,7 @@ function listMissingEvidence(
  * it as an expectation.
  */
 const wasExercised = ({ invariant, finding }: CaseEvidence["invariants"][number]): boolean =>
-  readField(invariant, "skipIfNothingChecked") !== true ||
+  invariant.skipIfNothingChecked !== true ||
   finding.checked > 0 ||
   finding.verdict === "broken" ||
   finding.isIncomplete === true;

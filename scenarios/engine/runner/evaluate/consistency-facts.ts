@@ -7,7 +7,7 @@ import { noStaleReads } from "../../../../properties/checks/histories/no-stale-r
 import { transactionsSerializable } from "../../../../properties/checks/histories/transactions-serializable.ts";
 import {
   type Finding,
-  type HistoryProperty,
+  type HistoryCheck,
   runCheck,
 } from "../../../../properties/contracts/property.ts";
 import { getSystemChecks } from "../../../../properties/contracts/system-checks.ts";
@@ -42,7 +42,7 @@ export function checkWholeHistory(
 
 /** Runs a check that the case does not expect, so that its failure does not change the verdict. */
 export function examineHistory(
-  check: HistoryProperty,
+  check: HistoryCheck,
   history: History,
   explainNoGuarantee: ExplainNoGuarantee,
 ): PropertyResult {

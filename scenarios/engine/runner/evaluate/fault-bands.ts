@@ -128,7 +128,7 @@ export function recordFaultBands(
   getWorld: () => World,
 ): { readonly observer: Observer; bands(): FaultBand[] } {
   const { system, deployment, faults, schedule } = assembled;
-  const readStatus = createStatusReader(system, deployment);
+  const readStatus = createStatusReader(system);
   const roles = [...new Set(deployment.placements.map(({ role }) => role))];
   const machines = new Set(deployment.machines.map(({ name }) => name));
   const titlesByFault: MachineTitles[] = [];
@@ -145,8 +145,8 @@ export function recordFaultBands(
     const replicas = roles.flatMap((role) =>
       getWorld()
         .instancesOf(role)
-        .flatMap(({ machine, state, clock }) => {
-          const status = readStatus(role, state, clock);
+        .flatMap(({ machine, state }) => {
+          const status = readStatus(role, state);
           return status === undefined ? [] : [{ machine, status }];
         }),
     );

@@ -1,6 +1,6 @@
 import test from "ava";
 import { bridge } from "../../../../sim/faults/bridge.ts";
-import { cut } from "../../../../sim/faults/cut.ts";
+import { networkPartition } from "../../../../sim/faults/cut.ts";
 import { oneWayPartition } from "../../../../sim/faults/one-way-cut.ts";
 import type { FaultSpec } from "../../../../sim/faults/schedule.ts";
 import { seconds } from "../../../../sim/kernel/time.ts";
@@ -24,23 +24,26 @@ const describe = (...schedule: readonly FaultSpec[]): readonly string[] =>
   );
 
 test("a partition between zones has a minority and a majority", (t) => {
-  t.deepEqual(describe(cut({ groups: [["a"], ["b", "c"]], ...during })), [
+  t.deepEqual(describe(networkPartition({ groups: [["a"], ["b", "c"]], ...during })), [
     "a: minority: client-a-1",
     "b,c: majority: client-b-1",
   ]);
 });
 
 test("clients reach both sides of a partition between machines", (t) => {
-  t.deepEqual(describe(cut({ groups: [["storage-c"], ["storage-a", "storage-b"]], ...during })), [
-    "storage-a,storage-b: majority: ",
-    "c: minority: ",
-    ": outside: client-a-1,client-b-1",
-  ]);
+  t.deepEqual(
+    describe(networkPartition({ groups: [["storage-c"], ["storage-a", "storage-b"]], ...during })),
+    ["storage-a,storage-b: majority: ", "c: minority: ", ": outside: client-a-1,client-b-1"],
+  );
 });
 
 test("overlapping partitions divide the sides further", (t) => {
-  const second = cut({ groups: [["b"], ["a", "c"]], from: seconds(2), until: seconds(4) });
-  t.deepEqual(describe(cut({ groups: [["a"], ["b", "c"]], ...during }), second), [
+  const second = networkPartition({
+    groups: [["b"], ["a", "c"]],
+    from: seconds(2),
+    until: seconds(4),
+  });
+  t.deepEqual(describe(networkPartition({ groups: [["a"], ["b", "c"]], ...during }), second), [
     "a: minority,majority: client-a-1",
     "b: majority,minority: client-b-1",
     "c: majority,majority: ",
@@ -62,5 +65,8 @@ test("asymmetric and partial partitions have sides too", (t) => {
 });
 
 test("a partition that starts after the workload has no sides", (t) => {
-  t.deepEqual(describe(cut({ groups: [["a"], ["b"]], from: seconds(10), until: seconds(11) })), []);
+  t.deepEqual(
+    describe(networkPartition({ groups: [["a"], ["b"]], from: seconds(10), until: seconds(11) })),
+    [],
+  );
 });

@@ -41,7 +41,7 @@ const defineCheckOf = {
   history: (check: () => never) => defineHistoryCheck({ ...about, check }),
   final: (check: () => never) => defineFinalCheck({ ...about, check }),
   metric: (check: () => never) => defineMetricCheck({ ...about, check }),
-  released: (judge: () => never): Property => ({ ...about, kind: "history", judge }),
+  plain: (check: () => never): Property => ({ ...about, kind: "history", check }),
 };
 
 const passed = toFinding(false);
@@ -116,6 +116,12 @@ test("an invariant must return a sentence or undefined, and count a number", asy
 
 const failIf = (isBroken: (input: MetricCheckInput) => boolean) =>
   defineMetricCheck({ ...about, check: (input) => toFinding(isBroken(input)) });
+
+test("a check without a check function is an error", async (t) => {
+  await t.throwsAsync(run(small, { ...about, kind: "history" } as Property), {
+    message: 'the check "mine" has no function named check',
+  });
+});
 
 test("a metric check receives the plain metrics of the result", async (t) => {
   let received: unknown;

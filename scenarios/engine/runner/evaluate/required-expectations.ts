@@ -1,15 +1,12 @@
 /** Makes the verdict unknown if a run cannot evaluate a required expectation. */
 
-import {
-  defineMetricCheck,
-  type MetricProperty,
-} from "../../../../properties/contracts/property.ts";
+import { defineMetricCheck, type MetricCheck } from "../../../../properties/contracts/property.ts";
 import { lengthText } from "../../../../sim/parts/text/number-text.ts";
 import { type Case, type Expectation, holds } from "../../scenario.ts";
 import type { Assembled } from "../prepare/assemble.ts";
 
 export const createUndecided = (
-  check: Pick<MetricProperty, "name" | "label" | "statement">,
+  check: Pick<MetricCheck, "name" | "label" | "statement">,
   reason: string,
 ): Expectation => ({
   ...holds(

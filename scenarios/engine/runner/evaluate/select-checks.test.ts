@@ -97,7 +97,7 @@ test("a run that injects no random fault is unknown", (t) => {
   // A network partition needs two zones.
   const { verdict, sentence } = run({
     ...scenarioWith({}, holds(passes)),
-    swarm: { intensity: 1, kinds: ["cut"] },
+    randomFaults: { intensity: 1, kinds: ["cut"] },
   });
   t.is(verdict, "unknown");
   t.regex(sentence, /^The result of faults-injected is unknown/);

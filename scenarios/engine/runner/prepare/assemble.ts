@@ -196,7 +196,7 @@ export function assemble(
       : scenario.drawBudget;
   const inputs = { deployment, network, placements, draws, drawBudget };
   const simulation = toSimulationOptions({ faults: [], ...inputs });
-  const { swarm: _, priorities: __, ...withoutRandomFaults } = scenario;
+  const { randomFaults: _, priorities: __, ...withoutRandomFaults } = scenario;
   const zoneNames = zones.map(({ name }) => name);
   const faultContext = {
     system,

@@ -63,7 +63,7 @@ export function prepare(
       ...expandProfiles(own, each.system),
     });
   };
-  const peers = (scenario.swarm && faultPeers.length > 1 ? faultPeers : []).map((each) => {
+  const peers = (scenario.randomFaults && faultPeers.length > 1 ? faultPeers : []).map((each) => {
     const planned = each.modified ? (each.faults ?? scenario.faults) : [];
     return describeFaultPeer(configure(each), withCaseSetup(scenario, each).topology, planned);
   });

@@ -1,6 +1,6 @@
 /**
  * Draws the random faults that are added to a scenario's own (planned) faults for a seed. A timed
- * fault starts at a random time, and a triggered fault at a step of a role. `swarm` configures the
+ * fault starts at a random time, and a triggered fault at a step of a role. `randomFaults` configures the
  * random faults, and `priorities` enables random scheduling priorities.
  */
 
@@ -29,9 +29,9 @@ import { findTriggeredFaults } from "./triggered-fault-probe.ts";
 
 const triggerModes = ["never", "also", "only"];
 
-/** Random faults come from `swarm`, from random scheduling priorities or from a guided search. */
-export const hasRandomFaults = ({ swarm, priorities, guidedFaults }: Scenario): boolean =>
-  (swarm ?? priorities ?? guidedFaults) !== undefined;
+/** Random scheduling priorities and a guided search count as random faults too. */
+export const hasRandomFaults = ({ randomFaults, priorities, guidedFaults }: Scenario): boolean =>
+  (randomFaults ?? priorities ?? guidedFaults) !== undefined;
 
 /**
  * Returns all the faults of a run, and how many of them were drawn.
@@ -48,8 +48,8 @@ export function addRandomFaults(
     readonly peers: readonly FaultPeer[];
   },
 ): { readonly origins: ReadonlyMap<FaultSpec, FaultOrigin>; readonly drawnCount: number } {
-  const { swarm, ...withoutSwarm } = scenario;
-  const { triggered: requested = "never", messageFaults: form } = swarm ?? {};
+  const { randomFaults, ...withoutRandomFaults } = scenario;
+  const { triggered: requested = "never", messageFaults: form } = randomFaults ?? {};
   validateWord("triggered", requested, triggerModes);
   // Choosing triggered faults takes a run.
   const mode = context.roles === "initial" ? "never" : requested;
@@ -59,12 +59,12 @@ export function addRandomFaults(
   const deployed = { machines: options.machines, zones: [...zones], regions };
   const { priorities: _, ...withoutPriorities } = scenario;
   // Faults on kinds of message and at steps follow one protocol, so they cannot be shared.
-  const peers = swarm && !form && mode !== "only" ? options.peers : [];
-  const shared = drawSharedFaults(peers, deployed, { ...swarm, seed }, (input) =>
+  const peers = randomFaults && !form && mode !== "only" ? options.peers : [];
+  const shared = drawSharedFaults(peers, deployed, { ...randomFaults, seed }, (input) =>
     drawRandomFaults(withoutPriorities, input, loadEnds, seed, input),
   );
   const own = drawRandomFaults(
-    shared || mode === "only" ? withoutSwarm : scenario,
+    shared || mode === "only" ? withoutRandomFaults : scenario,
     options,
     loadEnds,
     seed,
@@ -80,12 +80,12 @@ export function addRandomFaults(
     resolved === undefined
       ? resolveFaultTargets([...planned, ...timed], context)
       : new Map([...resolved, ...resolveFaultTargets(timed, context, planned.length)]);
-  if (swarm === undefined || mode === "never") return { origins, drawnCount: timed.length };
-  const triggered = findTriggeredFaults(swarm, [...origins.keys()], context);
+  if (randomFaults === undefined || mode === "never") return { origins, drawnCount: timed.length };
+  const triggered = findTriggeredFaults(randomFaults, [...origins.keys()], context);
   // A run must have faults even if no step has triggered one.
   if (triggered.length === 0 && mode === "only")
     return addRandomFaults(
-      { ...scenario, swarm: { ...swarm, triggered: "never" } },
+      { ...scenario, randomFaults: { ...randomFaults, triggered: "never" } },
       planned,
       context,
       options,
@@ -123,7 +123,11 @@ function observeTraffic(
  * @param duration the length of the workload
  */
 export function drawRandomFaults(
-  { swarm, priorities, topology }: Pick<Scenario, "swarm" | "priorities" | "topology">,
+  {
+    randomFaults,
+    priorities,
+    topology,
+  }: Pick<Scenario, "randomFaults" | "priorities" | "topology">,
   { machines }: Pick<ScheduleOptions, "machines">,
   duration: Duration,
   seed: number,
@@ -136,12 +140,14 @@ export function drawRandomFaults(
     zones: topology.zones.map(({ name }) => name),
     duration,
     ...context,
-    ...swarm,
-    timing: { ...context.timing, ...swarm?.timing },
+    ...randomFaults,
+    timing: { ...context.timing, ...randomFaults?.timing },
   };
   const random = createStreams(seed);
   return [
-    ...(swarm === undefined ? [] : drawSchedule({ random: random("fault-schedule"), ...options })),
+    ...(randomFaults === undefined
+      ? []
+      : drawSchedule({ random: random("fault-schedule"), ...options })),
     ...(priorities === undefined
       ? []
       : drawPriorities({ random: random("priorities"), ...options }, priorities)),
@@ -152,10 +158,10 @@ const diskFaultKinds: readonly string[] = ["slow-disk", "lost-unsynced-writes", 
 
 /** Warns about disk faults without a target. Rejecting them would break released scenarios. */
 export function listRandomFaultWarnings(
-  { swarm }: Pick<Scenario, "swarm">,
+  { randomFaults }: Pick<Scenario, "randomFaults">,
   { machines }: Pick<Deployment, "machines">,
 ): readonly string[] {
-  const kinds = swarm?.kinds?.filter((kind) => diskFaultKinds.includes(kind)) ?? [];
+  const kinds = randomFaults?.kinds?.filter((kind) => diskFaultKinds.includes(kind)) ?? [];
   if (kinds.length === 0 || listDisks(findFaultTargets(machines, [])).length > 0) return [];
   return [
     `No machine has a flush time, so disk writes are instant and ${kinds.join(", ")} cannot be injected. Give the machines a flush time in deploy.`,

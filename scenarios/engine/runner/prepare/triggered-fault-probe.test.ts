@@ -14,14 +14,14 @@ import { toSimulationOptions } from "./simulation-options.ts";
 
 async function createRaftScenario(
   t: Parameters<typeof loadRaftExample>[0],
-  options: Partial<NonNullable<Scenario["swarm"]>> = {},
+  options: Partial<NonNullable<Scenario["randomFaults"]>> = {},
 ): Promise<Scenario> {
   const generated = fuzzScenario("raft", customGenerator(await loadRaftExample(t)));
   const { generate: _, priorities: __, ...scenario } = generated;
   return {
     ...scenario,
     duration: seconds(4),
-    swarm: { intensity: 1, triggered: "only", ...options },
+    randomFaults: { intensity: 1, triggered: "only", ...options },
   };
 }
 
@@ -66,7 +66,7 @@ test("an unknown mode is rejected, and so is a guided search", async (t) => {
 });
 
 test("the failover time is estimated from the election timeout, not the heartbeat", async (t) => {
-  const { swarm: _, ...scenario } = await createRaftScenario(t);
+  const { randomFaults: _, ...scenario } = await createRaftScenario(t);
   t.deepEqual(calibrate(scenario, 20_000).failoverTimes, [ms(300)]);
 });
 

@@ -8,7 +8,7 @@ import { checkBackfillRun } from "./backfill-run.test-helper.ts";
 const withoutIndexCommits: Invariant = {
   ...backfillsAreComplete,
   name: "without-index-commits",
-  concerns: (step) => step.by(replica)?.actor.state.setup.table === "orders",
+  appliesTo: (step) => step.by(replica)?.actor.state.setup.table === "orders",
 };
 
 test("a backfill passes its check only if the index has committed the entries", (t) => {

@@ -37,7 +37,7 @@ export const drawCapacityRun: FuzzGenerator = (random) => {
     },
     tenants: [0, 1].map((index) => drawTenant(random, index, writeFraction)),
     faults: drawRestarts(random, settings),
-    swarm: { intensity: 0.3 },
+    randomFaults: { intensity: 0.3 },
     duration: ms(durationMs),
     finalReads: seconds(3),
   };

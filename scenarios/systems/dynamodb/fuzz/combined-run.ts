@@ -89,7 +89,7 @@ export const drawCombinedRun: FuzzGenerator = (random) => {
       ...drawDegradation(random, storage, duration),
       ...(layout.strong && !oneIn(random, 3) ? [drawBrokenLink(random, storage)] : []),
     ],
-    swarm: { intensity: pick(random, [0.3, 1]) },
+    randomFaults: { intensity: pick(random, [0.3, 1]) },
     duration,
   };
 };

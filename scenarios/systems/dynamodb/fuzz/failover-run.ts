@@ -63,7 +63,7 @@ export const drawFailoverRun: FuzzGenerator = (random) => {
     }),
     client: drawClientSettings(random),
     faults: keepsLogReplica ? drawFailoverDuringRepair(random) : [],
-    swarm: { intensity: 2 },
+    randomFaults: { intensity: 2 },
     duration,
   };
 };

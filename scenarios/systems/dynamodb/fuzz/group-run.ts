@@ -37,7 +37,7 @@ export const drawGroupRun: FuzzGenerator = (random) => {
     faults: [...drawDegradation(random, storage, duration), ...restarts],
     // Random faults need not pause while a wiped replica is rebuilt, because that replica waits for
     // all the others before it rejoins.
-    swarm: { timing: { rebuild: seconds(0) } },
+    randomFaults: { timing: { rebuild: seconds(0) } },
     duration,
   };
 };

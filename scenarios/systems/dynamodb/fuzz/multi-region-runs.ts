@@ -3,7 +3,7 @@ import { poisson } from "../../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../../sim/client/workload/workload.ts";
 import { clockJump } from "../../../../sim/faults/clock-jump.ts";
-import { cut } from "../../../../sim/faults/cut.ts";
+import { networkPartition } from "../../../../sim/faults/cut.ts";
 import { lognormal } from "../../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../../sim/kernel/time.ts";
 import { createMultiRegionTopology } from "../../../../sim/parts/replication/region.ts";
@@ -59,7 +59,7 @@ export const drawGlobalTableRun: FuzzGenerator = (random) => {
     sortKeys,
     transactions: options.transactions !== undefined,
   };
-  const partition = cut({
+  const partition = networkPartition({
     groups: [regions.us, regions.eu],
     from: ms(drawInteger(random, 100, 900)),
     until: duration,
@@ -115,7 +115,7 @@ export const drawStrongTableRun: FuzzGenerator = (random) => {
     workload: drawRequests(random, { count: 160, duration, table, partitionKeys, sortKeys: 1 }),
     client: drawClientSettings(random),
     faults: drawDegradation(random, storage, duration),
-    swarm: { intensity: pick(random, [0.3, 1]) },
+    randomFaults: { intensity: pick(random, [0.3, 1]) },
     duration,
   };
   if (strong.reads === "leader" || oneIn(random, 6)) return run;
@@ -128,5 +128,5 @@ export const drawStrongTableRun: FuzzGenerator = (random) => {
     retries: false,
   });
   const faults = drawRollingIsolation(random, storage, duration);
-  return { ...run, workload, faults, swarm: mildFaults };
+  return { ...run, workload, faults, randomFaults: mildFaults };
 };

@@ -98,7 +98,7 @@ export function drawTableRun(random: RandomStream): FuzzRun {
     ],
     // Keep the random faults mild, because races between requests need a system that is up for most
     // of the run.
-    swarm: splitsDuringAbsence ? mildFaults : { intensity: pick(random, [0.3, 1]) },
+    randomFaults: splitsDuringAbsence ? mildFaults : { intensity: pick(random, [0.3, 1]) },
     duration,
     expect: [
       holds(itemCollectionsWithinSizeLimit),

@@ -51,7 +51,7 @@ export const drawTransactionRun = (random: RandomStream): FuzzRun => ({
     : drawRaces(random),
   client: drawClientSettings(random),
   faults: [reordering({ share: 0.05, delay: ms(100), from: ms(1), until: duration })],
-  swarm: { intensity: 0.3 },
+  randomFaults: { intensity: 0.3 },
   duration,
 });
 
@@ -86,7 +86,7 @@ const drawOneRoundRun: FuzzGenerator = (random) => ({
   client: { ...drawClientSettings(random), attempts: 1 },
   // A follower may have to receive the whole log, at about 100 records per second.
   settle: seconds(7),
-  swarm: { intensity: 2 },
+  randomFaults: { intensity: 2 },
 });
 
 /** Transactions race while their partitions split and their coordinators' clocks disagree. */
@@ -110,7 +110,7 @@ const drawSplittingRun: FuzzGenerator = (random) => {
     system: fleet({ ...drawFleetSettings(random), ...features.options, tables: [features.table] }),
     workload: drawRaces(random),
     faults: [slowCoordinators, ...drawCoordinatorSkew(random, coordinators, duration)],
-    swarm: mildFaults,
+    randomFaults: mildFaults,
   };
 };
 

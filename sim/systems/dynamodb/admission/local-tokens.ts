@@ -12,7 +12,7 @@ import {
   estimateUnits,
   getDemandDirection,
 } from "./demand.ts";
-import type { TableRates, TokenGrant, TokenReport, TokenResponse } from "./messages.ts";
+import type { TokenGrant, TokenReport, TokenResponse } from "./messages.ts";
 import type { AdmissionConfig } from "./settings.ts";
 import type { ExceededLimit } from "./throttles.ts";
 
@@ -48,8 +48,6 @@ export interface WaitingRequest {
 export interface RouterTable {
   readonly read: LocalTokens;
   readonly write: LocalTokens;
-  /** @deprecated Never set or read. Earlier releases relayed capacity updates through routers. */
-  rates?: TableRates | undefined;
   /** The sequence number of the last token request. */
   ask: number;
   /** The send time of the last token request. */

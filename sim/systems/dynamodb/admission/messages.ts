@@ -85,8 +85,6 @@ export interface TokenRequest {
   readonly life: number;
   /** The router's Region, if the table spans Regions that each have their own read capacity. */
   readonly region?: string;
-  /** @deprecated Never set or read. Earlier releases relayed capacity updates through routers. */
-  readonly rates?: TableRates;
   readonly read: TokenReport;
   readonly write: TokenReport;
 }
@@ -113,8 +111,6 @@ export interface TokenResponse {
   readonly table: string;
   /** The sequence number of the `TokenRequest` that this message responds to. */
   readonly ask: number;
-  /** @deprecated Never set or read. Earlier releases relayed capacity updates through routers. */
-  readonly rates?: TableRates;
   readonly read: TokenGrant;
   readonly write: TokenGrant;
 }

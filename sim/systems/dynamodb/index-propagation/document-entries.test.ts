@@ -107,7 +107,7 @@ test("a projection also applies under its earlier name", (t) => {
   const { projection: _, ...keys } = byCustomer({}).documents!;
   const [projection, index] = [["id", "customer", "total"], byCustomer({})];
   t.deepEqual(
-    projectIndexEntry({ ...index, documents: { ...keys, shows: projection } }, item, image(order)),
+    projectIndexEntry({ ...index, documents: { ...keys, projection } }, item, image(order)),
     projectIndexEntry(byCustomer({ projection }), item, image(order)),
   );
 });

@@ -117,7 +117,7 @@ export function splitScenario(trial: SplitTrial): Scenario {
       table: "orders",
     }),
     faults,
-    ...(kinds === undefined ? {} : { swarm: { intensity, kinds } }),
+    ...(kinds === undefined ? {} : { randomFaults: { intensity, kinds } }),
     duration,
     settle: seconds(8),
     seeds: { first: 1, count: 1 },

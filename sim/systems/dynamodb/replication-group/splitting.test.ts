@@ -1,6 +1,6 @@
 import test from "ava";
 import { crash } from "../../../faults/crash.ts";
-import { cut } from "../../../faults/cut.ts";
+import { networkPartition } from "../../../faults/cut.ts";
 import { pause } from "../../../faults/pause.ts";
 import { wipe } from "../../../faults/wipe.ts";
 import { ms, seconds, us } from "../../../kernel/time.ts";
@@ -67,7 +67,7 @@ test("a leader that is paused while its successor splits does not serve the move
 test("a member that skips the split by installing a snapshot still hosts the child [slow]", (t) => {
   const sides = [["storage-c-1"], ["storage-a-1", "storage-b-1"]];
   const faults = [
-    cut({ groups: sides, from: ms(500), until: seconds(4) }),
+    networkPartition({ groups: sides, from: ms(500), until: seconds(4) }),
     wipe({ machine: "storage-c-1", from: seconds(3), until: ms(3_200) }),
   ];
   const trial = { ...short, faults, duration: seconds(6) };

@@ -3,12 +3,8 @@
  * of chunks. No function here modifies its arguments.
  */
 
-import {
-  type EntryChunk,
-  isBelow,
-  type PartitionEntry,
-  type PartitionRange,
-} from "./partition-entry.ts";
+import type { KeyRange } from "../../../parts/items/key-range.ts";
+import { type EntryChunk, isBelow, type PartitionEntry } from "./partition-entry.ts";
 
 /**
  * The location of the entries that overlap a key range. [`firstChunk`, `endChunk`) are the affected
@@ -63,10 +59,7 @@ export function findFloorIndex<Item>(
 }
 
 /** Locates the entries that overlap `range`, or the position where they would be inserted. */
-export function locateOverlap(
-  chunks: readonly EntryChunk[],
-  range: PartitionRange,
-): OverlapLocation {
+export function locateOverlap(chunks: readonly EntryChunk[], range: KeyRange): OverlapLocation {
   const floorChunk = findFloorIndex(chunks, range.from, ({ from }) => from);
   const firstChunk = Math.max(0, floorChunk);
   let endChunk = firstChunk;

@@ -2,13 +2,10 @@
 
 import type { KeyRange } from "../../../parts/items/key-range.ts";
 
-/** The released name of `KeyRange`. */
-export type PartitionRange = KeyRange;
-
 /** One partition at a given `version`. The entry and its contents are immutable. */
 export interface PartitionEntry {
   readonly id: string;
-  readonly range: PartitionRange;
+  readonly range: KeyRange;
   /** Increases with each change of members, leader or range, and from parent to child. */
   readonly version: number;
   readonly members: readonly string[];

@@ -13,14 +13,9 @@
  */
 
 import { assert, InvariantViolation } from "../../../kernel/assert.ts";
-import { inKeyOrder } from "../../../parts/items/key-range.ts";
+import { inKeyOrder, type KeyRange } from "../../../parts/items/key-range.ts";
 import { findFloorIndex, locateOverlap, spliceChunks, splitIntoChunks } from "./entry-chunks.ts";
-import {
-  type EntryChunk,
-  isBelow,
-  type PartitionEntry,
-  type PartitionRange,
-} from "./partition-entry.ts";
+import { type EntryChunk, isBelow, type PartitionEntry } from "./partition-entry.ts";
 
 export interface PartitionMap {
   /** Each table's chunks, sorted by range. */
@@ -159,11 +154,8 @@ export function overlayEntry(
 }
 
 /** Returns the parts of `range` that none of the sorted `entries` covers. */
-function findUncoveredRanges(
-  range: PartitionRange,
-  entries: readonly PartitionEntry[],
-): PartitionRange[] {
-  const uncovered: PartitionRange[] = [];
+function findUncoveredRanges(range: KeyRange, entries: readonly PartitionEntry[]): KeyRange[] {
+  const uncovered: KeyRange[] = [];
   let from: string | undefined = range.from;
   for (const { range: taken } of entries) {
     if (from !== undefined && from < taken.from) uncovered.push({ from, to: taken.from });
@@ -191,5 +183,5 @@ function findOverhangs(
 }
 
 /** Restricts the entry to part of its range. Returns the same object if the range is unchanged. */
-const restrictEntry = (entry: PartitionEntry, { from, to }: PartitionRange): PartitionEntry =>
+const restrictEntry = (entry: PartitionEntry, { from, to }: KeyRange): PartitionEntry =>
   entry.range.from === from && entry.range.to === to ? entry : { ...entry, range: { from, to } };

@@ -43,9 +43,6 @@ export interface KeySample {
   sinceHalving: number;
 }
 
-/** The released name of `KeyRange`. */
-export type KeySpan = KeyRange;
-
 /** Fractions of the traffic above which a split would not help. These are not from the paper. */
 export interface SplitRules {
   /** The limit on the hottest key's fraction of the traffic. */
@@ -99,7 +96,7 @@ export function recordKeyAccess(sample: KeySample, key: string, units = 1): void
  * is greater than `span.from`, and each side has at least one sampled key. Returns undefined if
  * fewer than two distinct keys were sampled in `span`.
  */
-export function findSplitPoint(sample: KeySample, span: KeySpan): string | undefined {
+export function findSplitPoint(sample: KeySample, span: KeyRange): string | undefined {
   const samplesInSpan = sample.kept.filter(({ key }) => contains(span, key)).sort(compareByKey);
   const total = samplesInSpan.reduce((sum, { weight }) => sum + weight, 0);
   let best: { key: string; imbalance: number } | undefined;
@@ -138,7 +135,10 @@ export function computeSequentialShare({ kept: samples }: KeySample): number {
  * Returns the next split point that isolates the hottest key: first before the key, then after it.
  * Returns undefined if it is already isolated.
  */
-export function findIsolatingSplitPoint({ hitters }: KeySample, span: KeySpan): string | undefined {
+export function findIsolatingSplitPoint(
+  { hitters }: KeySample,
+  span: KeyRange,
+): string | undefined {
   const { key } = findHottestKey(hitters) ?? {};
   if (key === undefined || !contains(span, key)) return undefined;
   const afterKey = getKeySuccessor(key);
@@ -148,7 +148,7 @@ export function findIsolatingSplitPoint({ hitters }: KeySample, span: KeySpan): 
 /** Returns the reason a split would not help, or undefined if it would. */
 export function findReasonNotToSplit(
   sample: KeySample,
-  span: KeySpan,
+  span: KeyRange,
   rules: SplitRules = defaultSplitRules,
 ): "one-hot-key" | "moving-front" | "no-two-keys" | undefined {
   if (computeHottestShare(sample) > rules.hottestShare) return "one-hot-key";

@@ -48,7 +48,7 @@ test("a table created during the run can be written and read until it is deleted
 
 const byColour = {
   name: "by-colour",
-  documents: { partition: [{ name: "colour", type: "S" }], sort: [], shows: "all" },
+  documents: { partition: [{ name: "colour", type: "S" }], sort: [], projection: "all" },
 } as const;
 const coloured = (key: string, colour: string) => ({
   ...put("orders", key),

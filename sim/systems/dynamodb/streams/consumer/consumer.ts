@@ -24,7 +24,6 @@ import { formatShardId, isRootShard } from "../shard-placement.ts";
 import { onEventSourceTimer } from "./event-source.ts";
 import { onIterator, onReadRejected, onRecords, pollShards } from "./polling.ts";
 import { onBatchReplicated, onWorkDone } from "./replicator-batches.ts";
-import { getConsumerBug } from "./spec.ts";
 import {
   type ConsumerEffects,
   type ConsumerRecord,
@@ -142,8 +141,7 @@ function onShards(state: ConsumerState, shards: readonly ShardInfo[]): void {
   for (const { id, parent, isFirst = isRootShard(id) } of shards) {
     const known = state.readers.get(id);
     if (known?.parent !== undefined) continue;
-    if (parent === undefined && !isFirst && getConsumerBug(state.setup.spec) !== "no-lineage")
-      continue;
+    if (parent === undefined && !isFirst && state.setup.spec.bug !== "no-lineage") continue;
     if (known === undefined) state.readers.set(id, createShardReader(id, parent));
     else if (parent !== undefined) state.readers.set(id, { ...known, parent });
   }

@@ -22,7 +22,7 @@ import {
 } from "./batch-rules.ts";
 import { applyEventFilter } from "./event-filter.ts";
 import { enterRoute, leaveRoute } from "./route.ts";
-import { getConsumerBug, isIdempotent } from "./spec.ts";
+import { isIdempotent } from "./spec.ts";
 import {
   type ConsumerEffects,
   type ConsumerState,
@@ -143,7 +143,7 @@ function startCall(step: Step, index: number, hasWaited: boolean): void {
   }
   if (spec.window && !hasWaited) effects.cancelTimer(waitTimer);
   lane.phase = "calling";
-  if (getConsumerBug(spec) === "checkpoint-first") {
+  if (spec.bug === "checkpoint-first") {
     moveCheckpoint(reader, lane.queue[lane.sizes[0]! - 1]!.record.sequence);
     writeCheckpoint(state, effects);
   }

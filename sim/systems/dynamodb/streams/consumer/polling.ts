@@ -7,7 +7,6 @@ import type { IteratorResponse, StreamReadRejected, StreamRecords } from "../mes
 import { parseShardPartition } from "../shard-placement.ts";
 import { canRead, onPage } from "./event-source.ts";
 import { beginBatch, finishShard } from "./replicator-batches.ts";
-import { getConsumerBug } from "./spec.ts";
 import {
   type ConsumerEffects,
   type ConsumerState,
@@ -41,11 +40,7 @@ export function pollShards(state: ConsumerState, at: LocalTime, effects: Consume
  * the parent holds earlier changes to the same items.
  */
 function isReady({ readers, setup }: ConsumerState, { parent, checkpoint }: ShardReader): boolean {
-  if (
-    parent === undefined ||
-    checkpoint !== undefined ||
-    getConsumerBug(setup.spec) === "no-lineage"
-  )
+  if (parent === undefined || checkpoint !== undefined || setup.spec.bug === "no-lineage")
     return true;
   return readers.get(parent)?.isFinished === true;
 }

@@ -2,7 +2,6 @@
 
 import type { Duration } from "../../../../kernel/time.ts";
 import type { EventFilter, RouteName } from "../../../../parts/items/stream-vocabulary.ts";
-import { readField } from "../../../../parts/settings/released-fields.ts";
 
 export interface ConsumerSpec {
   /** Used as the consumer's address and machine name. */
@@ -60,8 +59,6 @@ export interface ConsumerSpec {
   readonly idempotent?: boolean;
   /** An application bug to inject, for control runs. */
   readonly bug?: ConsumerBug;
-  /** @deprecated Use `bug`. */
-  readonly mistake?: ConsumerBug;
 }
 
 /**
@@ -71,7 +68,5 @@ export interface ConsumerSpec {
  */
 export type ConsumerBug = "checkpoint-first" | "apply-first" | "no-lineage";
 
-export const getConsumerBug = (spec: ConsumerSpec) => readField(spec, "bug");
-
 export const isIdempotent = (spec: ConsumerSpec): boolean =>
-  spec.idempotent !== false && getConsumerBug(spec) !== "apply-first";
+  spec.idempotent !== false && spec.bug !== "apply-first";

@@ -114,6 +114,15 @@ test("an option that has no effect is rejected", (t) => {
       (more) =>
         fuzz(() => ({ topology, workload: small.workload!, duration: length, system, ...more })),
     ],
+    changes: [
+      (more) => simulate(small, more),
+      (more) => everySeedHolds(small, more),
+      (more) => fuzz("dynamodb", more),
+      (more) => runScenario(small, { seed: 1, mode: "fast", record: false, ...more }),
+      planCapacity,
+      adviseOnCapacity,
+    ],
+    weather: [(more) => simulate(small, more)],
     promises: [(more) => generatedScenarios({ system, checks: [], ...more })],
     judge: [(more) => defineHistoryCheck({ ...description, check: report(""), ...more })],
     most: [(more) => count({ default: 1, meaning: "", source: "", ...more })],

@@ -53,7 +53,7 @@ test("advice finds that on-demand mode stops the throttling of a small table [ch
 });
 
 test("a run is exported in every format [check]", (t) => {
-  const options = { seed: 1, changes: {}, mode: "fast", record: true } as const;
+  const options = { seed: 1, mode: "fast", record: true } as const;
   const { recording, traces } = runScenario(shortenScenario(myTable, seconds(1)), options);
   for (const format of [tools.jepsenEdn, tools.elle, tools.porcupine]) {
     const { lines, told } = tools.exportHistory(recording.cases[0]!.operations, format);

@@ -26,7 +26,6 @@ export const linearizability: Benchmark = {
     const scenario = healthyDayFor(seconds(scaled(virtualSeconds, effort)));
     const { recording } = runScenario(scenario, {
       seed: 1,
-      changes: {},
       mode: "fast",
       record: true,
     });

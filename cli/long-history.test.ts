@@ -19,7 +19,7 @@ import { runScenario } from "../scenarios/engine/run.ts";
 import { scratchInMemory } from "../sim/kernel/scratch.test-helper.ts";
 
 const { recording } = runScenario(leaderCrash, {
-  ...{ seed: 7, changes: {}, mode: "fast", record: true },
+  ...{ seed: 7, mode: "fast", record: true },
 });
 const lines = recording.cases.flatMap(({ result, operations }) => [
   ...historyLines(result.name, operations, result.virtualTime),

@@ -60,7 +60,6 @@ test.serial(
   (t) => {
     const { recording } = runScenario(leaderElection, {
       seed: 7,
-      changes: {},
       mode: "fast",
       record: true,
     });

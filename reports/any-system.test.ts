@@ -27,7 +27,7 @@ const crashOf = (machine: string, system: System): Scenario =>
 
 /** The text that a reader sees or hears, including chart labels but not scripts, styles and the JSON results. */
 function textOf(one: Scenario): string {
-  const options = { seed: 1, changes: {}, mode: "fast", record: true } as const;
+  const options = { seed: 1, mode: "fast", record: true } as const;
   return renderReport(runScenario(one, options).recording)
     .replaceAll(/<(script|style)\b(?![^>]*json" data-name="chart").*?<\/\1>/gs, " ")
     .replaceAll(/<[^>]*>/g, " ");

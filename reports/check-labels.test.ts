@@ -13,7 +13,7 @@ import type { Scenario } from "../scenarios/engine/scenario.ts";
 import { renderReport } from "./page.ts";
 
 const run = (scenario: Scenario) =>
-  runScenario(scenario, { seed: 1, changes: {}, mode: "fast", record: true }).recording;
+  runScenario(scenario, { seed: 1, mode: "fast", record: true }).recording;
 
 const reword = (result: CaseResult): CaseResult => ({
   ...result,

@@ -31,7 +31,12 @@ async function open(
 }
 
 function record(scenario: Scenario, changes: Readonly<Record<string, string>> = {}): RunRecording {
-  const { recording } = runScenario(scenario, { seed: 7, changes, mode: "fast", record: true });
+  const { recording } = runScenario(scenario, {
+    seed: 7,
+    settings: changes,
+    mode: "fast",
+    record: true,
+  });
   const why = findMinimalRun(scenario, recording.result, { changes, budget: 200_000 });
   return { ...recording, ...(why && { leastRun: why }) };
 }

@@ -78,11 +78,7 @@ for (const command of ["run", "sweep", "compare"]) {
 
 test("the limit on faults applies to a scenario in code", (t) => {
   const faults = Array(125_001).fill(crash);
-  t.throws(
-    () =>
-      runScenario({ ...allWell, faults }, { seed: 1, changes: {}, mode: "fast", record: false }),
-    {
-      message: /125,001 faults, and the limit is 125,000/,
-    },
-  );
+  t.throws(() => runScenario({ ...allWell, faults }, { seed: 1, mode: "fast", record: false }), {
+    message: /125,001 faults, and the limit is 125,000/,
+  });
 });

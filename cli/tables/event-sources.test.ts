@@ -92,7 +92,7 @@ test("the Serverless Framework's batch of 10 decides a plan, unless function ove
     planCapacity({
       table: parse(serverless("")),
       load: { rate: "60/s", writes: "1", keys: "1", length: "1h", ...flags },
-      changes: { consumerProcessingTime: "500ms" },
+      settings: { consumerProcessingTime: "500ms" },
     }).stream!.fallsBehindAt;
   t.is(fallsBehind(), 0);
   t.is(fallsBehind({ function: "batch=100" }), undefined);
@@ -118,7 +118,7 @@ test("a consumer with known settings decides a plan, and function says what it r
     planCapacity({
       table,
       load: { rate: "300/s", writes: "1", keys: "1", length: "1h" },
-      changes: { consumerProcessingTime: "500ms" },
+      settings: { consumerProcessingTime: "500ms" },
     });
   t.is(plan(parsed).isTableUnresolved, undefined);
   t.true(plan(parse(`Resources:${table()}${unknown}`)).isTableUnresolved);

@@ -95,7 +95,9 @@ test("an unresolved stream matters only if its consumer would fall behind", (t) 
   t.is(decide(text, {}, { maxCost: 1_000 }), "Yes");
   const changes = { consumerProcessingTime: "20s" };
   const load = { rate: "500/s", length: "10min", writes: "1" };
-  t.true(planCapacity({ table: parseTable(text).described, load, changes }).isTableUnresolved);
+  t.true(
+    planCapacity({ table: parseTable(text).described, load, settings: changes }).isTableUnresolved,
+  );
 });
 
 test("a plugin makes the answer unknown only for a table that it can change", (t) => {

@@ -7,7 +7,6 @@ test("a write that the disk finished during a crash counts as durable after the 
   // that write again.
   const { result } = runScenario(arbiter, {
     seed: 103,
-    changes: {},
     mode: "fast",
     record: false,
   }).recording;

@@ -38,7 +38,7 @@ function countStateReads(tableBytes: number): number {
       keys: uniformKeys({ keys: 100_000 }),
       table: "my-table",
     });
-    const options = { seed: 1, changes: {}, mode: "fast", record: true, workload } as const;
+    const options = { seed: 1, mode: "fast", record: true, workload } as const;
     runScenario(scenario, options);
     return counts.sort((left, right) => right - left)[9]!;
   } finally {

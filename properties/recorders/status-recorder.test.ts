@@ -6,7 +6,12 @@ import type { StatusInterval } from "../results/diagram-data.ts";
 
 const record = (changes: Record<string, string>) => {
   const scenario = { ...minorityCut, cases: minorityCut.cases.slice(0, 1) };
-  const { recording } = runScenario(scenario, { seed: 7, changes, mode: "fast", record: true });
+  const { recording } = runScenario(scenario, {
+    seed: 7,
+    settings: changes,
+    mode: "fast",
+    record: true,
+  });
   return recording.cases[0]!;
 };
 

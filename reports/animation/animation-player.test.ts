@@ -9,7 +9,7 @@ import { renderReport } from "../page.ts";
 import { markup } from "../text/escape.ts";
 import { animationScript, renderAnimation, renderAnimationSection } from "./animation-section.ts";
 
-const options = { seed: 7, changes: {}, mode: "fast", record: true } as const;
+const options = { seed: 7, mode: "fast", record: true } as const;
 const { recording } = runScenario(leaderCrash, options);
 const crash = recording.cases[0]!.film!;
 

@@ -16,7 +16,7 @@ import { renderAnimationSection } from "./animation-section.ts";
 import { computeAnimationTimes, findKeyStep } from "./animation-times.ts";
 
 function filmOf(scenario: Scenario): Animation {
-  const options = { seed: 7, changes: {}, mode: "fast", record: true } as const;
+  const options = { seed: 7, mode: "fast", record: true } as const;
   const { film } = runScenario(scenario, options).recording.cases[0]!;
   if (film === undefined) throw new Error(`${scenario.name} has no film`);
   return film;
@@ -113,7 +113,7 @@ test("a one-minute report with six failovers and its animations is under one meg
   const scenario = await parseScenario(
     `{ systems: [dynamodb], workload: { rate: 100/s }, duration: 60s, faults: [${faults}] }`,
   );
-  const options = { seed: 7, changes: {}, mode: "fast", record: true } as const;
+  const options = { seed: 7, mode: "fast", record: true } as const;
   const page = renderReport(runScenario(scenario, options).recording);
   t.true(page.includes('<section class="film"'));
   t.true(Buffer.byteLength(page) < 1_000_000, `${Buffer.byteLength(page)} bytes`);

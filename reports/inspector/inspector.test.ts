@@ -21,7 +21,7 @@ import { renderRequestCard } from "./request-card.ts";
 import { buildRequestDetails } from "./request-data.ts";
 import { readRequest } from "./request-details.ts";
 
-const options = { seed: 1, changes: {}, mode: "fast", record: true } as const;
+const options = { seed: 1, mode: "fast", record: true } as const;
 
 async function record(system: string, rest: string) {
   const scenario = await parseScenario(`systems: [${system}]
@@ -51,7 +51,7 @@ for (const system of ["dynamodb", "dynamo", "cassandra", "mongodb", "postgres"])
     const { scenario, run } = await record(system, isolate("a"));
     const { requests, operations, result, select } = inspect(run);
     const events = new Set<string>();
-    traceScenario(scenario, options, (line) =>
+    traceScenario(scenario, { ...options, changes: {} }, (line) =>
       events.add(line.replace(/^ *(\S+) +(\S+) .* from /, "$1 $2 ")),
     );
     const { total, served } = result.facts!.requests!;
@@ -167,7 +167,9 @@ test("the explanations agree with the history and the trace [slow]", async (t) =
     const { scenario, run } = await record(`"${system}", postgres`, isolate("a"));
     const { requests, operations, explain } = inspect(run);
     const events: string[][] = [];
-    traceScenario(scenario, options, (line) => events.push(line.trim().split(/ +/)));
+    traceScenario(scenario, { ...options, changes: {} }, (line) =>
+      events.push(line.trim().split(/ +/)),
+    );
     const listArrivals = (to: string, from?: string) =>
       events
         .filter((words) => words[1] === to && (!from || words.includes(from)))

@@ -8,7 +8,7 @@ import { renderLeadSection } from "./lead-section.ts";
 import { buildTimeline } from "./requests/request-charts.ts";
 
 const run = async (file: string, changes = {}) =>
-  runScenario(await parseScenario(file), { seed: 1, changes, mode: "fast", record: true })
+  runScenario(await parseScenario(file), { seed: 1, settings: changes, mode: "fast", record: true })
     .recording;
 
 test("choosing an incident changes the picture, the animation and the URL [needs chromium]", async (t) => {

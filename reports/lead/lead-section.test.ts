@@ -13,7 +13,7 @@ faults: [{ at: 2s, crash: leader, for: 6s }]
 duration: 10s`;
 
 test("the lead picture draws every system of a file [slow]", async (t) => {
-  const options = { seed: 1, changes: {}, mode: "fast", record: true } as const;
+  const options = { seed: 1, mode: "fast", record: true } as const;
   const { result, cases } = runScenario(await parseScenario(file), options).recording;
   const views = cases.map((each, index) => createCaseView(each, index + 1, 3));
   for (const picture of ["animation", "availability"] as const) {

@@ -13,7 +13,7 @@ import { buildTimeline } from "./requests/request-charts.ts";
 
 async function run(file: string, seed = 1): Promise<RunRecording> {
   const scenario = await parseScenario(file);
-  return runScenario(scenario, { seed, changes: {}, mode: "fast", record: true }).recording;
+  return runScenario(scenario, { seed, mode: "fast", record: true }).recording;
 }
 
 const renderLead = ({ result, cases }: RunRecording) =>
@@ -70,7 +70,7 @@ for (const [name, picture, index = 0] of [
   test(`without its lead, ${name} opens with the picture "${picture}" [slow]`, async (t) => {
     const module: { default: Scenario } = await import(scenarioFiles.get(name)!.href);
     const { lead: _, cases, ...rest } = module.default;
-    const options = { seed: 1, changes: {}, mode: "fast", record: true } as const;
+    const options = { seed: 1, mode: "fast", record: true } as const;
     const { recording } = runScenario({ ...rest, cases: [cases[index]!] }, options);
     t.is(renderLead(recording).picture, picture);
   });

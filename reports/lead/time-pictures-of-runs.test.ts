@@ -24,7 +24,7 @@ const recordings = new Map<Scenario, RunRecording>();
 /** Runs the first two cases with a seed that the catalog's pages do not use. */
 function record(scenario: Scenario, picture: LeadPicture, cases: [number, number?]): RunRecording {
   const { answer: _, lead: __, ...rest } = scenario;
-  const options = { seed: 2, changes: {}, mode: "fast", record: true } as const;
+  const options = { seed: 2, mode: "fast", record: true } as const;
   const recording =
     recordings.get(scenario) ??
     runScenario({ ...rest, cases: scenario.cases.slice(0, 2) }, options).recording;

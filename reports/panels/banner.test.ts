@@ -23,7 +23,6 @@ duration: 4s
 expect: { maxOutage: 1s }`);
   const { result } = runScenario(scenario, {
     seed: 1,
-    changes: {},
     mode: "fast",
     record: true,
   }).recording;
@@ -33,7 +32,7 @@ expect: { maxOutage: 1s }`);
 });
 
 test("the incident names the fault that made requests fail [slow]", (t) => {
-  const options = { seed: 1, changes: {}, mode: "fast", record: true } as const;
+  const options = { seed: 1, mode: "fast", record: true } as const;
   const report = renderReport(runScenario(leaderCrash, options).recording);
   t.regex(report, /aria-current="true".*?<\/a> <span class="soft">during the crash;/);
   t.notRegex(renderReport(sampleNothing()), /class="incident-list"/);

@@ -28,7 +28,6 @@ let recording: RunRecording | undefined;
 const getRecording = (): RunRecording =>
   (recording ??= runScenario(scenario, {
     seed: 1,
-    changes: {},
     mode: "fast",
     record: true,
   }).recording);

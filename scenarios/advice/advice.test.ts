@@ -229,5 +229,5 @@ test("the worst moment runs with the placement of the plan [slow]", (t) => {
 test("static admission, which a plan does not model, is simulated [slow]", (t) => {
   const load = { wcu: "40", rate: "30/s", writes: "1", keys: "1", stored: "40GB" };
   t.is(adviseOnCapacity({ load }).asItIs.throttledShare, 0);
-  t.true(adviseOnCapacity({ load, changes: { admission: "static" } }).asItIs.throttledShare > 0.3);
+  t.true(adviseOnCapacity({ load, settings: { admission: "static" } }).asItIs.throttledShare > 0.3);
 });

@@ -112,8 +112,6 @@ export interface AdviceOptions {
   readonly scale?: number | undefined;
   /** Settings, as for `--set`. */
   readonly settings?: Readonly<Record<string, string>> | undefined;
-  /** @deprecated Use `settings`. */
-  readonly changes?: Readonly<Record<string, string>> | undefined;
   /** The highest acceptable fraction of requests that are throttled after retries. Default: 0.001. */
   readonly maxThrottled?: number | undefined;
   /** Default: 1. */
@@ -139,12 +137,11 @@ export function adviseOnCapacity(options: AdviceOptions): CapacityAdvice {
     skipsLatency: true,
     onTrial: true,
   });
-  const { maxThrottled, onTrial, skipsLatency, settings, ...rest } = options;
-  const resolvedOptions = { ...rest, changes: settings ?? rest.changes };
+  const { maxThrottled, onTrial, skipsLatency, ...rest } = options;
   // A plan models only global admission control. The event simulation tests the other kinds.
-  const { admission = "gac", ...changes } = resolvedOptions.changes ?? {};
+  const { admission = "gac", ...settings } = rest.settings ?? {};
   const isSimulated = admission !== "gac";
-  const planOptions: CaseOptions = { ...resolvedOptions, changes };
+  const planOptions: CaseOptions = { ...rest, settings };
   // The event simulation of the worst moment takes its workload from flags.
   const hasFlags = planOptions.demand === undefined || planOptions.stated !== undefined;
   if (isSimulated && !hasFlags)
@@ -165,7 +162,7 @@ export function adviseOnCapacity(options: AdviceOptions): CapacityAdvice {
     const simulation =
       (skipsLatency || !hasFlags) && !isSimulated
         ? undefined
-        : runWorstMoment(resolvedOptions, worstMoment, isSimulated ? 10_000 : 500);
+        : runWorstMoment(rest, worstMoment, isSimulated ? 10_000 : 500);
     const throttledShare = isSimulated ? simulation!.unservedShare : plan!.throttledShare;
     return {
       requests: Math.round(requests),
@@ -276,13 +273,13 @@ interface MomentOutcome {
 
 /** @param maxRequests ends the workload early, after about this many requests */
 function runWorstMoment(
-  { table = {}, changes, seed = 1, placement = "random" }: PlanOptions,
+  { table = {}, settings, seed = 1, placement = "random" }: PlanOptions,
   moment: WorstMoment,
   maxRequests: number,
 ): MomentOutcome {
   const flags = parseWorkloadFlags(moment.load);
   const whole = applyWorkloadOverrides(
-    myTable.about!(applyTableOverrides(table, flags.table), changes),
+    myTable.about!(applyTableOverrides(table, flags.table), settings),
     flags.load,
   );
   const peakRate = Math.max(...(flags.load.rate ?? []).map(({ to }) => to));
@@ -290,9 +287,9 @@ function runWorstMoment(
   const scenario = length > 0 && length < whole.duration ? shortenScenario(whole, length) : whole;
   const result = runScenario(scenario, {
     seed,
-    changes: {
+    settings: {
       "topology.placement": placement,
-      ...resolveAliases("dynamodb", changes),
+      ...resolveAliases("dynamodb", settings),
       ...resolveAliases("dynamodb", moment.changes),
     },
     mode: "fast",

@@ -209,7 +209,7 @@ function checkWorstMinute(
 ): readonly string[] {
   const seconds = Math.min(60, Math.ceil(maxRequests / Number.parseFloat(worstMoment.load.rate!)));
   const load = { ...worstMoment.load, length: `${seconds}s` };
-  const moment = { ...options, load, changes: worstMoment.changes };
+  const moment = { ...options, load, settings: worstMoment.changes };
   const { throttledShare, requests } = runEvents(moment);
   const allowed = throttledRequests === 0 ? target : planCapacity(moment).throttledShare + 0.05;
   return requests.length > 0 && throttledShare <= allowed

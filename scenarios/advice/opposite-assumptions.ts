@@ -108,8 +108,8 @@ export function testOppositeAssumptions(
   return [...(combined.length > 0 ? combined : ofThrottling), ...otherOpposites];
 }
 
-function applyOpposite({ changes, ...options }: PlanOptions, opposite: Opposite): PlanOptions {
-  const settings = { ...(options.settings ?? changes), ...opposite.settings };
+function applyOpposite(options: PlanOptions, opposite: Opposite): PlanOptions {
+  const settings = { ...options.settings, ...opposite.settings };
   return { ...options, load: { ...options.load, ...opposite.load }, settings };
 }
 

@@ -95,11 +95,11 @@ const isSteady = ({ resources, length }: CapacityPlan): boolean =>
 /** Auto scaling notices a spike up to a period later if it starts near the end of a period. */
 const delayScaling =
   ({ config }: TrialRunner, planner: Planner): Planner =>
-  ({ settings, changes = settings, ...options }) =>
+  ({ settings, ...options }) =>
     planner({
       ...options,
-      changes: {
-        ...resolveAliases("dynamodb", changes),
+      settings: {
+        ...resolveAliases("dynamodb", settings),
         capacityUpdateDelay: `${config.capacityUpdateDelay + config.scalingPeriod}us`,
       },
     });

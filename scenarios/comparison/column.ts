@@ -53,7 +53,7 @@ export interface Column {
 /** @throws RangeError with a user-facing message for an invalid setting */
 export function setUpColumn(scenario: Scenario, contender: Contender): Column {
   const { level = {} } = contender;
-  const changes = contender.settings ?? contender.changes ?? {};
+  const changes = contender.settings ?? {};
   const ownCase =
     contender.ownCase ??
     (contender.deployment ? undefined : findCaseIfDefault(scenario, contender.system));

@@ -70,7 +70,6 @@ const contenderKeys: OptionKeys<Contender> = {
   deployment: false,
   obstacle: false,
   unlisted: false,
-  changes: "settings",
 };
 
 const neutralQuestion = "How does each database handle the same workload and faults?";

@@ -48,8 +48,6 @@ export interface Contender extends DeployedSystem {
   readonly level?: ConsistencyLevel;
   /** Setting overrides as strings. Client settings have the prefix "client.". */
   readonly settings?: Readonly<Record<string, string>>;
-  /** @deprecated Use `settings`. */
-  readonly changes?: Readonly<Record<string, string>>;
   /** The scenario's case that this contender stands for. It supplies the client settings. */
   readonly ownCase?: Case;
   /** Set if the level in the name replaces settings of `ownCase`. */
@@ -226,7 +224,7 @@ function withLevel(contender: Contender, listed: ListedSystem, text: string): Co
     return {
       ...contender,
       name: `${name}:${setting}`,
-      changes,
+      settings: changes,
       ...(replacesSettings && { replacesSettings }),
     };
   }

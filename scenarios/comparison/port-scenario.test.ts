@@ -34,7 +34,6 @@ test("a ported run checks the system's own guarantees [slow]", async (t) => {
   const ported = await portScenario(leaderCrash, "relational:on");
   const { result } = runScenario(ported, {
     seed: 7,
-    changes: {},
     mode: "fast",
     record: false,
   }).recording;

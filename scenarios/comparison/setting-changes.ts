@@ -48,7 +48,7 @@ export function distributeChanges(
   }
   return contenders.map((each) => ({
     ...each,
-    changes: { ...each.changes, ...Object.fromEntries(added.get(each)!.values()) },
+    settings: { ...each.settings, ...Object.fromEntries(added.get(each)!.values()) },
   }));
 }
 
@@ -103,10 +103,10 @@ function createUnknownSettingError(
 
 /** A column must run the level and the product that its heading names. */
 function rejectContradiction(contender: Contender, setting: string, text: string): void {
-  const { name, system, level = {}, changes = {} } = contender;
+  const { name, system, level = {}, settings = {} } = contender;
   const { writeLevelSetting, readLevelSetting, productSetting } = getComparisonProfile(system);
   const fixedByHeading = [
-    ...Object.keys(changes).map((each) => mapSettingNames(contender).get(each)),
+    ...Object.keys(settings).map((each) => mapSettingNames(contender).get(each)),
     ...(level.writes === undefined ? [] : [writeLevelSetting]),
     ...(level.reads === undefined ? [] : [readLevelSetting, "eventualReadLevel"]),
     ...(getBaseName(contender) === system.name ? [] : [productSetting]),

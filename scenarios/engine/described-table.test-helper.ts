@@ -24,7 +24,7 @@ export function runTable(
     length: seconds(1),
     ...load,
   });
-  const options = { seed: 1, changes, mode: "fast", record: false } as const;
+  const options = { seed: 1, settings: changes, mode: "fast", record: false } as const;
   const { recording } = runScenario(scenario, { ...options, ...(workload && { workload }) });
   const result = recording.result.cases[0]!;
   const broken = result.properties.filter(({ verdict }) => verdict === "broken");

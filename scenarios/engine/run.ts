@@ -43,8 +43,6 @@ export interface RunOptions {
    * others are system settings.
    */
   readonly settings?: Readonly<Record<string, string>>;
-  /** @deprecated Use `settings`. */
-  readonly changes?: Readonly<Record<string, string>>;
   readonly mode: "fast" | "check";
   /** Keeps the data that a report needs: operations, role timelines, event windows and traces. */
   readonly record: boolean;
@@ -98,7 +96,6 @@ const optionKeys: OptionKeys<RunOptions> = {
   skipsWindows: false,
   skipsMetrics: false,
   onMeasured: false,
-  changes: "settings",
   // The command line adds these for the capacity answer.
   ...{ targets: false, prices: false, metricsPlan: false },
 };
@@ -161,7 +158,7 @@ export function planRun(
   observe: (assembled: Assembled) => readonly Observer[] = () => [],
 ): RunPlan {
   validateOptions("runScenario", options, optionKeys);
-  const input = { ...options, changes: options.settings ?? options.changes ?? {} };
+  const input = { ...options, changes: options.settings ?? {} };
   const probeLimit = options.probeLimit ?? options.maxEvents;
   const cases = prepare(scenario, {
     ...input,

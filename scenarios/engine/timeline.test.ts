@@ -12,7 +12,7 @@ import { disableEntry, listTimeline } from "./timeline.ts";
 /** Returns the result, and the names of the coverage marks and notes of the run. */
 function run(scenario: Scenario) {
   const events = new Set<string>();
-  const options = { seed: 1, changes: {}, mode: "fast", record: false } as const;
+  const options = { seed: 1, mode: "fast", record: false } as const;
   const { recording } = runWithObservers(scenario, options, () => [
     {
       onMark: (_from, name) => void events.add(name),

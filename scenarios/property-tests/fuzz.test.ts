@@ -106,7 +106,8 @@ test("adding random faults does not hide a bug that only the history shows [slow
   const topology = { ...anyWeather.topology, transport: "datagrams" } as const;
   const broken = seeds.filter(
     (seed) =>
-      simulate({ ...anyWeather, topology }, { seed, changes, weather: 3 }).verdict === "broken",
+      simulate({ ...anyWeather, topology }, { seed, settings: changes, randomFaults: 3 })
+        .verdict === "broken",
   );
   t.is(broken.length, 3);
 });

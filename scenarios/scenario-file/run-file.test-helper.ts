@@ -5,7 +5,7 @@ import { resultOnly, runCase } from "../engine/runner/run-case.ts";
 import { parseScenario } from "./scenario-file.ts";
 
 export const runFile = async (text: string, { seed = 1, record = false } = {}) =>
-  runScenario(await parseScenario(text), { seed, changes: {}, mode: "fast", record }).recording;
+  runScenario(await parseScenario(text), { seed, mode: "fast", record }).recording;
 
 /** Runs each system of a file, and returns its result with the attempts of its workload. */
 export async function runEachSystem(text: string, seed = 1) {

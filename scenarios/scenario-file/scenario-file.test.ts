@@ -12,8 +12,7 @@ import { everyFault, everyKey, inconsistentFiles, malformedFiles } from "./files
 import { parseScenario } from "./scenario-file.ts";
 
 const run = async (text: string) =>
-  runScenario(await parseScenario(text), { seed: 1, changes: {}, mode: "fast", record: false })
-    .recording.result;
+  runScenario(await parseScenario(text), { seed: 1, mode: "fast", record: false }).recording.result;
 
 const aliasBomb = [
   "a0: &a0 [x, x, x, x, x, x, x, x, x]",

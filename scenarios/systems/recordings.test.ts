@@ -26,7 +26,7 @@ for (const [system, name, message, status] of [
     const scenario: Scenario = (await import(scenarioFiles.get(name)!.href)).default;
     const { recording } = runScenario(
       { ...scenario, cases: scenario.cases.slice(0, 1) },
-      { seed: 1, changes: {}, mode: "fast", record: true },
+      { seed: 1, mode: "fast", record: true },
     );
     const statuses = new Set(recording.cases[0]!.postures.map(({ as }) => as));
     t.true(statuses.has(status), [...statuses].join(", "));

@@ -42,8 +42,7 @@ const shorter = (scenario: Scenario): Scenario => ({
 /** Includes private state, which must be deterministic too. */
 const fingerprint = (scenario: Scenario, seed: number, mode: "fast" | "check"): string =>
   JSON.stringify(
-    runScenario(scenario, { seed, changes: {}, mode, record: false, hashStates: true })
-      .fingerprints,
+    runScenario(scenario, { seed, mode, record: false, hashStates: true }).fingerprints,
   );
 
 for (const scenario of all) {
@@ -68,7 +67,7 @@ test("leader-crash produces the same run in another process [slow]", (t) => {
   const code = `
     import { runScenario } from "./scenarios/engine/run.ts";
     import scenario from "./scenarios/catalog/generated/leader-crash.generated.ts";
-    const options = { seed: 5, changes: {}, mode: "fast", record: false, hashStates: true };
+    const options = { seed: 5, mode: "fast", record: false, hashStates: true };
     console.log(JSON.stringify(runScenario(scenario, options).fingerprints));
   `;
   const printed = execFileSync(

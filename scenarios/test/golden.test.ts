@@ -61,7 +61,6 @@ function runGolden(
     fingerprints,
   } = run(scenario, {
     seed,
-    changes: {},
     mode: "fast",
     record: false,
   });

@@ -39,8 +39,8 @@ export interface Advice extends CapacityAdvice<FixResult> {
 }
 
 /** Advice simulates the kinds of admission control that a plan does not model. */
-const planWithGac: Planner = ({ changes: { admission: _, ...changes } = {}, ...options }) =>
-  planCapacity({ ...options, changes });
+const planWithGac: Planner = ({ settings: { admission: _, ...settings } = {}, ...options }) =>
+  planCapacity({ ...options, settings });
 
 /**
  * Advises on each case of the scenario. The result is the advice that also serves the other cases,
@@ -117,7 +117,7 @@ function addCommands(
   priceFile: string | undefined,
 ): Advice {
   const { scenario, seed, changes, table: tableFile, fileTables, workload } = parameters;
-  const isPlanned = (options.changes?.admission ?? "gac") === "gac";
+  const isPlanned = (options.settings?.admission ?? "gac") === "gac";
   const addCommand = ({ what, flags, load, ...outcome }: TestedFix): FixResult => ({
     what,
     flags: formatWorkloadArgs(flags).map(shellQuote).join(" "),

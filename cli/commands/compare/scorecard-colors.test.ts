@@ -55,7 +55,7 @@ test("the default columns include the defaults of DynamoDB and MongoDB", async (
 });
 
 test("a run does not color Cassandra at QUORUM worse than at ONE [slow]", (t) => {
-  const options = { seed: 1, changes: {}, mode: "fast", record: false } as const;
+  const options = { seed: 1, mode: "fast", record: false } as const;
   const { result } = runScenario(cassandraPartition, options).recording;
   const quorum = result.cases[1]!.properties.find(({ name }) => name === "linearizable");
   t.is(quorum?.verdict, "broken");

@@ -132,13 +132,13 @@ async function runNamed(io: Io, name: string, flags: Flags) {
   });
   return {
     scenario,
-    output: run(scenario, { seed: parameters.seed, changes, incident: flags.incident }),
+    output: run(scenario, { seed: parameters.seed, settings: changes, incident: flags.incident }),
   };
 }
 
 function run(
   scenario: Scenario,
-  options: Pick<RunOptions, "seed" | "changes" | "incident">,
+  options: Pick<RunOptions, "seed" | "settings" | "incident">,
 ): RunOutput {
   try {
     return runScenario(scenario, {

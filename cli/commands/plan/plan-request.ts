@@ -72,7 +72,7 @@ export function readPlanRequest(io: Io, flags: PlanFlags, scenario?: Scenario): 
   const hasMetrics = input !== undefined && "metrics" in input;
   const options: PlanOptions = {
     load,
-    changes,
+    settings: changes,
     seed,
     ...(table && { table }),
     ...(input && (hasMetrics ? { metrics: input.metrics, scale } : { workload: input.workload })),

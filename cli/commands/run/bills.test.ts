@@ -65,7 +65,7 @@ test("the bill for a table with an index and a stream matches the run's metrics 
   });
   const { recording } = runScenario(
     { ...scenario, duration: 2_000_000 as typeof scenario.duration },
-    { seed: 1, changes: {}, mode: "fast", record: false, usage: true },
+    { seed: 1, mode: "fast", record: false, usage: true },
   );
   const [bill] = computeBills(recording.cases, defaultPrices).cases;
   const { onDemandCost } = recording.result.cases[0]!.measures;

@@ -16,7 +16,7 @@ import twoCases from "../../test/fixtures/two-cases.ts";
 import { withCases } from "../../test/fixtures/world.test-helper.ts";
 import { listCaseTasks, loadCaseRunner } from "./case-tasks.ts";
 
-const options = { seed: 1, changes: {}, mode: "fast", record: false } as const;
+const options = { seed: 1, mode: "fast", record: false } as const;
 const parameters = { scenario: "two-cases", seed: 1, changes: {}, mode: "fast" } as const;
 
 test("a case that is simulated first releases its thread until the earlier case is measured", async (t) => {

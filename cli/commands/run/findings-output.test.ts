@@ -8,8 +8,7 @@ import { parseScenario } from "../../../scenarios/scenario-file/scenario-file.ts
 import { plainPaint, renderShortResult } from "./sample-result.test-helper.ts";
 
 const record = async (text: string, isRecorded = false) =>
-  runScenario(await parseScenario(text), { seed: 1, changes: {}, mode: "fast", record: isRecorded })
-    .recording;
+  runScenario(await parseScenario(text), { seed: 1, mode: "fast", record: isRecorded }).recording;
 
 const layout = { paint: plainPaint, width: 100, showsPrice: false };
 const index = (name: string): string => `{name: by-${name}, partitionKey: ${name}, partitions: 1}`;

@@ -47,7 +47,7 @@ export async function rerunSection({ id, source, values }: RerunRequest): Promis
   const named = source.catalog ? addCatalogEntry(parsed, source.catalog) : parsed;
   const scenario = mergeIdenticalCases(named, changes);
   const { recording } = runScenario(scenario, {
-    ...{ seed: parameters.seed, changes, mode: "fast" },
+    ...{ seed: parameters.seed, settings: changes, mode: "fast" },
     ...{ record: true, skipsWindows: true, hashStates: false, testsCauses: "shown" },
   });
   const replay = replayCommand({ ...parameters, changes });

@@ -14,7 +14,7 @@ export function toPlanOptions({ parameters, input, prices }: PlannedRun): PlanOp
   const { table, load = {}, changes, seed } = parameters;
   const options = {
     load,
-    changes,
+    settings: changes,
     seed,
     ...(table && { table: table.described }),
     ...(prices && { prices }),

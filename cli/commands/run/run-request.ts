@@ -189,7 +189,7 @@ export function createRunOptions(
   };
   const options: RunOptions & AnswerOptions = {
     seed,
-    changes,
+    settings: changes,
     mode,
     record,
     skipsWindows: true,

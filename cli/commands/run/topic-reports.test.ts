@@ -13,7 +13,7 @@ import { runScenario } from "../../../scenarios/engine/run.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 
 function record(scenario: Scenario) {
-  const options = { seed: 7, changes: {}, mode: "fast", record: true } as const;
+  const options = { seed: 7, mode: "fast", record: true } as const;
   const { result, cases }: RunRecording = runScenario(scenario, options).recording;
   const views = cases.map((each, index) => createCaseView(each, index + 1, cases.length));
   const lead = renderLeadSection(result, views)!;

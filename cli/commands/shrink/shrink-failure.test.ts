@@ -23,7 +23,8 @@ for (const [database, bug, property] of [
     const scenario = fuzzScenario(database, fuzzGenerators.get(database)!);
     const changes = { bug };
     for (let seed = 1; seed <= 100; seed += 1) {
-      const { name, properties, virtualTime } = simulate(scenario, { seed, changes }).cases[0]!;
+      const { name, properties, virtualTime } = simulate(scenario, { seed, settings: changes })
+        .cases[0]!;
       const found = properties.find((each) => each.name === property && each.verdict === "broken");
       if (found === undefined) continue;
       const failure = { seed, case: name, property, at: found.at ?? virtualTime };

@@ -86,7 +86,7 @@ async function writeReport(
   const { folder, seed } = tasks;
   const scratch = scratchFile();
   try {
-    const options = { seed, changes: {}, mode: "fast", record: true, scratch } as const;
+    const options = { seed, mode: "fast", record: true, scratch } as const;
     const found = await findScenario(io, scenario);
     const { recording } = runScenario(found, { ...options, testsCauses: "shown" });
     const html = renderReport(

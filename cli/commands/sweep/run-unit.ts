@@ -75,7 +75,7 @@ export async function runUnit(task: WorkerTask): Promise<SeedLine> {
     const run = await runAndAwaitTimers(() =>
       runScenario(scenario, {
         seed,
-        changes,
+        settings: changes,
         mode,
         scratch,
         record: false,

@@ -87,7 +87,7 @@ function runTrial(trial: Trial) {
       },
     ],
   });
-  const run = runScenario(one, { seed: 1, changes: {}, mode: "fast", record: false });
+  const run = runScenario(one, { seed: 1, mode: "fast", record: false });
   const { properties } = run.recording.result.cases[0]!;
   return { marks, broken: properties.filter(({ verdict }) => verdict === "broken") };
 }

@@ -66,7 +66,7 @@ const packed = (faults: readonly FaultSpec[]): Scenario =>
   });
 
 function wrongWith(faults: readonly FaultSpec[], seed: number): string[] {
-  const options = { seed, changes: {}, mode: "fast", record: false } as const;
+  const options = { seed, mode: "fast", record: false } as const;
   const { properties } = runScenario(packed(faults), options).recording.result.cases[0]!;
   return properties
     .filter(({ verdict }) => verdict !== "holds")

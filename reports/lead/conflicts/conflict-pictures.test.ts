@@ -22,7 +22,7 @@ import { renderTransactionExample } from "./transactions-lead.ts";
 import { renderVersionExample } from "./versions-lead.ts";
 
 function record({ answer: _, ...scenario }: Scenario, seed: number, cases = 2) {
-  const options = { seed, changes: {}, mode: "fast", record: true } as const;
+  const options = { seed, mode: "fast", record: true } as const;
   return runScenario({ ...scenario, cases: scenario.cases.slice(0, cases) }, options).recording;
 }
 

@@ -56,7 +56,7 @@ test("eventually consistent reads split a partition in the plan and in the event
       rcu: "1000",
       wcu: "1",
     },
-    changes: { ...limits, ...times, "client.retries": "off" },
+    settings: { ...limits, ...times, "client.retries": "off" },
   };
   const { throttledShare: events } = runEvents(options);
   const { throttledShare: plan } = planCapacity(options);

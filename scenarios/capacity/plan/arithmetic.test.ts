@@ -75,19 +75,23 @@ const limitRules: readonly (readonly [rule: string, options: PlanOptions, served
   ["provisioned capacity", { load: { wcu: "20" } }, 20 * 12],
   [
     "burst capacity",
-    { load: { wcu: "20", start: "in-service" }, changes: { burstSeconds: "6" } },
+    { load: { wcu: "20", start: "in-service" }, settings: { burstSeconds: "6" } },
     20 * 20,
   ],
   ["an on-demand maximum", { load: { maxWcu: "20" } }, 20 * 12],
-  ["twice the previous peak", { changes: { peakWrite: "10" } }, 20 * 12],
-  ["the partition limit", { load: { keys: "1" }, changes: { partitionWriteLimit: "20" } }, 20 * 11],
+  ["twice the previous peak", { settings: { peakWrite: "10" } }, 20 * 12],
+  [
+    "the partition limit",
+    { load: { keys: "1" }, settings: { partitionWriteLimit: "20" } },
+    20 * 11,
+  ],
 ];
 
-for (const [rule, { load, changes }, served] of limitRules) {
+for (const [rule, { load, settings }, served] of limitRules) {
   test(`${rule} admits ${served} of 600 writes in both models`, (t) => {
     const options = {
       load: { rate: "60/s:10s", writes: "1", keys: "100", ...load },
-      changes: { "client.retries": "off", ...changes },
+      settings: { "client.retries": "off", ...settings },
     };
     t.is(planCapacity(options).throttledRequests, 600 - served);
     // Routers can still hold some tokens when the workload ends.

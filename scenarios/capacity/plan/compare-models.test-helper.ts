@@ -26,13 +26,13 @@ import { sumBy } from "./timeline.ts";
 
 /** Runs `my-table` with the options of a plan. */
 export function runEvents(
-  { table = {}, load = {}, changes = {}, seed = 1 }: PlanOptions,
+  { table = {}, load = {}, settings = {}, seed = 1 }: PlanOptions,
   others: readonly Observer[] = [],
 ) {
   const flags = parseWorkloadFlags(load);
   const started = withStartingCapacity(applyTableOverrides(table, flags.table), { load });
   const scenario = applyWorkloadOverrides(myTable.about!(started), flags.load);
-  const { assembled } = prepare(scenario, { seed, changes })[0]!;
+  const { assembled } = prepare(scenario, { seed, changes: settings })[0]!;
   const { system, phases, deployment } = assembled;
   // Only the history and the meter observe the run. The checkers would take most of its time.
   const checks = getSystemChecks(system);
@@ -54,7 +54,7 @@ export function runEvents(
     simulation.runUntil(at((phases.loadEnds + seconds(time)) as Duration));
   runOnFor(1);
   // The retries of the default SDK last up to 7 s, and those of the others rarely over 45 s.
-  if (history.history().operations.some(isThrottled)) runOnFor(changes["client.sdk"] ? 45 : 8);
+  if (history.history().operations.some(isThrottled)) runOnFor(settings["client.sdk"] ? 45 : 8);
   const { operations } = history.history();
   const { world } = simulation;
   const stored = deployment.stored ?? [];
@@ -198,12 +198,12 @@ function computeUnitNoise(served: readonly Operation[], requests: number): numbe
 
 /** Auto scaling sets the capacity from the writes or reads that arrived in a single period. */
 function computeScalingNoise(
-  { changes, phases }: DrawnCase,
+  { settings, phases }: DrawnCase,
   requests: readonly Operation[],
 ): number {
   const writes = requests.filter(({ kind }) => !/get|query/.test(kind)).length || requests.length;
   const periods =
-    sumBy(phases, ({ seconds }) => seconds) / Number.parseFloat(changes.scalingPeriod!);
+    sumBy(phases, ({ seconds }) => seconds) / Number.parseFloat(settings.scalingPeriod!);
   // The capacity is at its initial value for about half of the run.
   return (0.5 * 3) / Math.sqrt(writes / periods);
 }

@@ -45,7 +45,7 @@ const dropRiseDrop = "40/s:12s,4/s:48s,12/s:60s,0.2/s:60s";
 /** Returns the mean provisioned WCU. */
 function plan(cooldown: number, rate: string, flags = {}): number {
   const load = { rate, writes: "1", ...flags };
-  return planCapacity({ table: readTable(cooldown), load, changes }).usage.capacity.write;
+  return planCapacity({ table: readTable(cooldown), load, settings: changes }).usage.capacity.write;
 }
 
 test("a template's scale-in cooldown delays the second decrease in a plan [slow]", (t) => {
@@ -68,7 +68,7 @@ test("the event simulation applies the same cooldown [slow]", (t) => {
     const scenario = applyWorkloadOverrides({ ...base, topology }, load);
     const { result } = runScenario(scenario, {
       seed: 1,
-      changes,
+      settings: changes,
       mode: "fast",
       record: false,
     }).recording;

@@ -11,7 +11,7 @@ export interface DrawnCase {
   readonly table: Partial<DescribedTable>;
   /** The flags, except for `rate` and `requests`. */
   readonly load: Readonly<Record<string, string>>;
-  readonly changes: Readonly<Record<string, string>>;
+  readonly settings: Readonly<Record<string, string>>;
   readonly phases: readonly { readonly rate: number; readonly seconds: number }[];
   /** The weight of each kind of request. */
   readonly mix: Readonly<Record<string, number>>;
@@ -74,7 +74,7 @@ export function drawCase(seed: number): DrawnCase {
       ? { index: "first" }
       : chance(30) && { reads: "strong" }),
   };
-  const changes: Record<string, string> = {
+  const settings: Record<string, string> = {
     ...(chance(30) && { "client.sdk": pick("java-2.57", "botocore-1.43") }),
   };
 
@@ -91,16 +91,16 @@ export function drawCase(seed: number): DrawnCase {
     () => Object.assign(load, { wcu: `${writes()}`, rcu: `${reads()}` }),
     () => {
       Object.assign(load, { wcu: `${writes()}`, rcu: `${reads()}`, start: "in-service" });
-      changes.burstSeconds = "3";
+      settings.burstSeconds = "3";
     },
     () => Object.assign(load, { maxWcu: `${writes()}`, maxRcu: `${reads()}` }),
     () => {
-      Object.assign(changes, { peakWrite: `${Math.ceil(writes() / 2)}`, peakRead: `${reads()}` });
-      Object.assign(changes, { onDemandScalingDelay: "4s", onDemandPeakWindow: "2" });
+      Object.assign(settings, { peakWrite: `${Math.ceil(writes() / 2)}`, peakRead: `${reads()}` });
+      Object.assign(settings, { onDemandScalingDelay: "4s", onDemandPeakWindow: "2" });
     },
     () => {
       Object.assign(load, { wcu: `${writes()}..2000`, rcu: `${reads()}..2000`, start: "new" });
-      Object.assign(changes, {
+      Object.assign(settings, {
         scalingPeriod: "2s",
         alarmDelay: "1s",
         capacityUpdateDelay: "1500ms",
@@ -108,25 +108,25 @@ export function drawCase(seed: number): DrawnCase {
     },
     () => {
       Object.assign(load, { wcu: `${writes()}`, rcu: `${reads()}`, updateTable: "4s:500/500" });
-      changes.capacityUpdateDelay = "2s";
+      settings.capacityUpdateDelay = "2s";
     },
     () => {
-      changes.partitionWriteLimit = `${Math.ceil(writes() / 2)}`;
+      settings.partitionWriteLimit = `${Math.ceil(writes() / 2)}`;
       if (chance(50)) return;
       const splitTime = {
         minSplitDuration: "1s",
         maxSplitDuration: "1s",
         splitCheckInterval: "200ms",
       };
-      Object.assign(changes, { consumptionWindow: "2", splitTriggerDelay: "2s", ...splitTime });
+      Object.assign(settings, { consumptionWindow: "2", splitTriggerDelay: "2s", ...splitTime });
     },
     () => {
       Object.assign(load, { wcu: ample, rcu: ample });
       if (gsis.length === 0) return;
       Object.assign(load, { indexWcu: `${writes()}`, indexRcu: `${reads()}` });
-      changes.gsiMinQueueSize = "100";
+      settings.gsiMinQueueSize = "100";
     },
   );
   configure();
-  return { seed, table, load, changes, phases, mix };
+  return { seed, table, load, settings, phases, mix };
 }

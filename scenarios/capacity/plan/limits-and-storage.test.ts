@@ -72,12 +72,16 @@ test("the table quota caps warm and provisioned throughput until it is raised", 
   const changes = { tableQuota: "100000" };
   const warm = { ...load, warmWcu: "60000" };
   t.regex(planCapacity({ load: warm }).caveats.join(), /capped.*--set tableQuota=60000/);
-  t.like(planCapacity({ load: warm, changes }), { throttledRequests: 0, caveats: [] });
+  t.like(planCapacity({ load: warm, settings: changes }), { throttledRequests: 0, caveats: [] });
   t.throws(() => planCapacity({ load: { ...load, wcu: "60000" } }), { message: /tableQuota=/ });
-  t.is(planCapacity({ load: { ...load, wcu: "60000" }, changes }).throttledRequests, 0);
+  t.is(planCapacity({ load: { ...load, wcu: "60000" }, settings: changes }).throttledRequests, 0);
   const large = { ...load, wcu: "90000" };
-  t.throws(() => planCapacity({ load: large, changes }), { message: /--set accountQuota=/ });
-  t.notThrows(() => planCapacity({ load: large, changes: { ...changes, accountQuota: "100000" } }));
+  t.throws(() => planCapacity({ load: large, settings: changes }), {
+    message: /--set accountQuota=/,
+  });
+  t.notThrows(() =>
+    planCapacity({ load: large, settings: { ...changes, accountQuota: "100000" } }),
+  );
 });
 
 test("sequential keys do not repeat, and overwriting stored items adds no storage", (t) => {

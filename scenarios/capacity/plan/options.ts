@@ -57,8 +57,6 @@ export interface PlanOptions extends PlanDemand {
   readonly table?: Partial<DescribedTable> | undefined;
   /** Settings, as for `--set`. */
   readonly settings?: Readonly<Record<string, string>> | undefined;
-  /** @deprecated Use `settings`. */
-  readonly changes?: Readonly<Record<string, string>> | undefined;
   /** Chooses the placement of keys, as in a run, and how long each partition split takes. Default: 1. */
   readonly seed?: number | undefined;
   /** As `Topology.placement`. Default: "random". */
@@ -89,7 +87,6 @@ export const planKeys: OptionKeys<PlanOptions> = {
   prices: true,
   table: describedTableKeys,
   workload: workloadKeys,
-  changes: "settings",
 };
 
 /** With `--all-regions`, each Region but a witness serves its part of the reads, and all of the writes. */
@@ -122,7 +119,7 @@ const metricsFlags = "keys itemBytes shards sortKeys attributes reads clients".s
  */
 export function resolveInput(described: Partial<DescribedTable>, options: CaseOptions): PlanInput {
   const { load = {}, metrics, workload: given, scale = 1, demand } = options;
-  const changes = resolveAliases("dynamodb", options.settings ?? options.changes);
+  const changes = resolveAliases("dynamodb", options.settings);
   const table = { ...defaultTable, ...described };
   const flags = parseWorkloadFlags(load).load;
   validateSources(flags, { metrics, workload: given, scale });

@@ -49,7 +49,7 @@ test("throttling starts when five minutes of burst capacity are used up", (t) =>
 
 test("retries save a short overload, as far as the SDK's attempts and quota allow", (t) => {
   const load = { wcu: "20", rate: "40/s:20s", writes: "1" };
-  const throttled = (changes = {}) => planCapacity({ load, changes }).throttledRequests;
+  const throttled = (changes = {}) => planCapacity({ load, settings: changes }).throttledRequests;
   t.is(throttled({ "client.retries": "off" }), 800 - 22 * 20);
   t.true(throttled({ "client.sdk": "botocore-1.43" }) < 30);
   t.true(throttled({ "client.retryQuota": "100000" }) < throttled() - 20);
@@ -161,7 +161,7 @@ test("a slow consumer falls behind, and a failing one blocks its shard", (t) => 
   const load = { rate: "100/s", writes: "1", keys: "1", length: "1000s" };
   const { stream } = planCapacity({
     load: { ...load, function: "batch=1" },
-    changes: { consumerProcessingTime: "250ms" },
+    settings: { consumerProcessingTime: "250ms" },
   });
   t.like(stream, { records: 100_000, fallsBehindAt: 0 });
   near(t, stream!.backlog.at(-1), 96_000);
@@ -240,8 +240,8 @@ test("an option that the plan does not model is an error or a caveat", (t) => {
   const metrics = { read: [], write: perMinute([1]) };
   t.throws(() => planCapacity({ metrics, load: { rate: "5/s" } }), { message: /^--rate cannot/ });
   t.throws(() => planCapacity({ scale: 2 }), { message: /^--scale requires --workload/ });
-  t.throws(() => planCapacity({ changes: { admission: "static" } }), { message: /admission=gac/ });
-  t.throws(() => planCapacity({ changes: { burstSecond: "1" } }), { message: /burstSeconds/ });
+  t.throws(() => planCapacity({ settings: { admission: "static" } }), { message: /admission=gac/ });
+  t.throws(() => planCapacity({ settings: { burstSecond: "1" } }), { message: /burstSeconds/ });
   const lsi = { name: "l", kind: "local", sortKey: "rank", projection: "all" } as const;
   t.throws(
     () => planCapacity({ table: { sortKey: "sk", indexes: [lsi] }, load: { itemBytes: "210KB" } }),
@@ -249,7 +249,7 @@ test("an option that the plan does not model is an error or a caveat", (t) => {
       message: /rejects every write/,
     },
   );
-  t.regex(planCapacity({ changes: { leaderLease: "3s" } }).caveats.join(), /leaderLease/);
+  t.regex(planCapacity({ settings: { leaderLease: "3s" } }).caveats.join(), /leaderLease/);
 });
 
 test("the flags of the worst moment make the event simulation throttle too [slow]", (t) => {
@@ -258,5 +258,8 @@ test("the flags of the worst moment make the event simulation throttle too [slow
   const { worstMoment } = planCapacity({ table, load });
   t.true(worstMoment.at > 60 * minute);
   t.like(worstMoment.load, { rate: "40/s", indexWcu: "20" });
-  t.true(runEvents({ table, ...worstMoment }).throttledShare > 0.1);
+  t.true(
+    runEvents({ table, load: worstMoment.load, settings: worstMoment.changes }).throttledShare >
+      0.1,
+  );
 });

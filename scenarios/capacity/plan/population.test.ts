@@ -140,7 +140,10 @@ test("splits spread a hot GSI key over inserted items, in both models [slow]", (
   const load = { rate: "75/s", writes: "1", ...flags };
   const backlog = { gsiMinQueueSize: "50", gsiQueueDuration: "10ms" };
   t.is(plan(keysOnly, load, { ...changes, ...backlog }).throttledShare, 0);
-  t.is(runEvents({ table: keysOnly, load, changes: { ...changes, ...backlog } }).throttledShare, 0);
+  t.is(
+    runEvents({ table: keysOnly, load, settings: { ...changes, ...backlog } }).throttledShare,
+    0,
+  );
 });
 
 const listOpposites = (table: Partial<DescribedTable>, flags: Flags) => {

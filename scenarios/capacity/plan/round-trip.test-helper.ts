@@ -177,11 +177,11 @@ function formatJson(series: SeriesList): string {
 /** The plan gets only the table, the settings and the item size: no keys and no requests. */
 export function runRoundTrip(name: string, seed: number, minutes: number) {
   const { table, load, changes, itemBytes, isThrottled } = drawTable(name, seed, minutes);
-  const { run, series } = simulateMetrics({ table, load, changes, seed }, minutes);
+  const { run, series } = simulateMetrics({ table, load, settings: changes, seed }, minutes);
   const metrics = readMetrics((seed % 2 === 0 ? formatCsv : formatJson)(series), table);
   // A table's definition includes the capacity that auto scaling has set.
   const described = withStartingCapacity(table, { load });
-  const plan = planCapacity({ table: described, metrics, changes, load: { itemBytes } });
+  const plan = planCapacity({ table: described, metrics, settings: changes, load: { itemBytes } });
   const units = run.usage.units.map(({ expected: _, ...line }) => line);
   const { month } = priceUsage({ ...run.usage, units }, defaultPrices.list);
   const cost = plan.mode === "on-demand" ? month.onDemand : month.provisioned;

@@ -37,7 +37,7 @@ export function withStartingCapacity<Table extends Partial<DescribedTable>>(
   changes: Readonly<Record<string, string>> = {},
 ): Table {
   if (table.start === "new" || !hasAutoScaling(table)) return table;
-  const input = resolveInput(table, { ...demand, changes: pickQuotas(changes) });
+  const input = resolveInput(table, { ...demand, settings: pickQuotas(changes) });
   const { capacity, indexes } = scaleToFirstRate(input, buildTraffic(input));
   return { ...table, capacity, indexes };
 }

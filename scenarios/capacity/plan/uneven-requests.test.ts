@@ -43,7 +43,7 @@ test("an abandoned scan leaves most of the capacity to other reads", (t) => {
 test("rare scans throttle as many requests in the plan as in the event simulation [slow]", (t) => {
   const options = {
     load: { ...rareScans, rcu: "10", keys: "2500", requests: "get=99,scan=1", rate: "1/s:1500s" },
-    changes: { burstSeconds: "50" },
+    settings: { burstSeconds: "50" },
   };
   const [events, plan] = [runEvents(options), planCapacity(options)];
   t.true(events.throttledShare > 0.03);
@@ -107,7 +107,7 @@ test("transactions make auto scaling raise the capacity [slow]", (t) => {
       itemBytes: "1000B",
       rate: "40/s:15s",
     },
-    changes: { scalingPeriod: "2s", alarmDelay: "1s", capacityUpdateDelay: "1s" },
+    settings: { scalingPeriod: "2s", alarmDelay: "1s", capacityUpdateDelay: "1s" },
   });
   // The initial capacity allows 60 units for 15 s, and 2 s of initial tokens.
   t.true(sumUnits(usage, "write") > 1.1 * 60 * 17);
@@ -204,7 +204,7 @@ test("an increasing GSI sort key keeps a hot key on one partition in both models
       items: "0",
       attributes: "group=1,at=sequential:1e9",
     },
-    changes: {
+    settings: {
       partitionWriteLimit: "40",
       gsiMinQueueSize: "20",
       gsiQueueDuration: "1ms",
@@ -235,7 +235,7 @@ const abandonedScans = { requests: "scan=1", wcu: "5", start: "in-service" };
 test("abandoned scans consume the table's capacity, and do not split its partitions", (t) => {
   const { resources, usage } = planCapacity({
     load: { ...abandonedScans, rcu: "500", stored: "25GB", rate: "20/s:30min" },
-    changes: { "client.retries": "off" },
+    settings: { "client.retries": "off" },
   });
   // A partition splits at 2,400 RCU, which is more than the whole table has.
   t.deepEqual(resources[0]!.partitions, { start: 3, end: 3 });
@@ -245,7 +245,7 @@ test("abandoned scans consume the table's capacity, and do not split its partiti
 test("abandoned scans consume as many units in the plan as in the event simulation", (t) => {
   const options = {
     load: { ...abandonedScans, rcu: "100", keys: "600", itemBytes: "4KB", rate: "5/s:20s" },
-    changes: { "client.retries": "off", burstSeconds: "5" },
+    settings: { "client.retries": "off", burstSeconds: "5" },
   };
   const [events, plan] = [runEvents(options), planCapacity(options)];
   t.true(isNear(sumUnits(plan.usage, "read"), sumUnits(events.usage, "read"), 0.1));

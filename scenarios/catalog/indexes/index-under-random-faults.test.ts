@@ -7,7 +7,6 @@ test("the GSI accepts an outdated update on every seed of the control case [slow
   for (let seed = 1; seed <= 20; seed += 1) {
     const { result } = runScenario(control, {
       seed,
-      changes: {},
       mode: "fast",
       record: false,
     }).recording;

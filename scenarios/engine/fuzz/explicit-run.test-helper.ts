@@ -39,7 +39,6 @@ export function runExplicit(
   });
   return runScenario(explicit, {
     seed,
-    changes: {},
     mode: "fast",
     record: false,
     maxEvents: 100_000,
@@ -74,13 +73,13 @@ export const findCheck = ({ properties }: CaseResult, name: string): PropertyRes
 export function findFirstFailure(
   generator: FuzzGenerator,
   seeds: number,
-  changes: RunOptions["changes"] = {},
+  settings: RunOptions["settings"] = {},
 ): Pick<RunResult, "seed" | "verdict" | "sentence"> | undefined {
   const generated = fuzzScenario("test", generator);
   for (let seed = 1; seed <= seeds; seed += 1) {
     const { verdict, sentence } = runScenario(generated, {
       seed,
-      changes,
+      settings,
       mode: "fast",
       record: false,
     }).recording.result;

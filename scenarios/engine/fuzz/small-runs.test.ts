@@ -135,7 +135,6 @@ test("the user's limit can raise the budget, and a search never ignores that lim
   const maxEvents = run.eventBudget! + 1_000;
   const { result } = runScenario(run, {
     seed: 1,
-    changes: {},
     mode: "fast",
     record: false,
     maxEvents,

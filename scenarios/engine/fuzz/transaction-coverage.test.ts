@@ -28,7 +28,7 @@ function commitsReadOnly(generator: FuzzGenerator, level: string, min: number): 
   );
   const generated = fuzzScenario("test", (random) => ({ ...generator(random), expect: [counter] }));
   for (let seed = 1; seed <= 60 && count < min; seed += 1) {
-    runScenario(generated, { seed, changes: {}, mode: "fast", record: false });
+    runScenario(generated, { seed, mode: "fast", record: false });
   }
   return count >= min;
 }

@@ -30,7 +30,7 @@ test("every write of a replayed log must be on every replica at the end", (t) =>
 test("a read-only workload gets only the checks that apply to it [slow]", (t) => {
   const { cases, verdict, sentence } = runScenario(
     applyWorkloadOverrides(myTable, { writes: 0, length: seconds(1) }),
-    { seed: 1, changes: {}, mode: "fast", record: false },
+    { seed: 1, mode: "fast", record: false },
   ).recording.result;
   t.is(verdict, "holds");
   t.regex(sentence, /^(\d+) of \1 requests served\.$/);

@@ -64,7 +64,7 @@ function ask(calls: readonly BatchCall[], { table, client = {} }: Asked = {}) {
       seeds: { first: 1, count: 1 },
       cases: [{ system: fleet({ tables: [spec] }), expect: [] }],
     }),
-    { seed: 1, changes: {}, mode: "fast", record: true },
+    { seed: 1, mode: "fast", record: true },
   ).recording;
   const { operations, result } = cases[0]!;
   const load = operations.filter(({ phase }) => phase === "load");

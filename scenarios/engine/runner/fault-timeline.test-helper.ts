@@ -58,5 +58,4 @@ export const listSummaries = (source: Scenario) =>
   describeFaultBands(assembleFirst(source)).map(({ summary }) => summary);
 
 export const runFirst = (source: Scenario, seed = 1) =>
-  runScenario(source, { seed, changes: {}, mode: "fast", record: false }).recording.result
-    .cases[0]!;
+  runScenario(source, { seed, mode: "fast", record: false }).recording.result.cases[0]!;

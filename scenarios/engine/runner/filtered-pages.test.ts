@@ -48,7 +48,7 @@ function pagesOf(load: Partial<Load>) {
         },
       ],
     }),
-    { seed: 1, changes: {}, mode: "fast", record: true },
+    { seed: 1, mode: "fast", record: true },
   ).recording;
   const { operations, result } = cases[0]!;
   const broken = result.properties.filter(({ verdict }) => verdict === "broken");

@@ -31,7 +31,7 @@ function run(mix: Partial<Mix>, clients: number, mode: "fast" | "check" = "fast"
     seeds: { first: 1, count: 1 },
     cases: [{ system: tableServer(), expect: [holds(noLostUpdates)] }],
   };
-  const options = { seed: 1, changes: {}, mode, record: true };
+  const options = { seed: 1, mode, record: true };
   const [recording] = runScenario(scenario, options).recording.cases;
   const operations = recording!.operations.filter(({ phase }) => phase === "load");
   const { measures, verdict, fingerprint } = recording!.result;

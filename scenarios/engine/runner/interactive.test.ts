@@ -52,8 +52,7 @@ function run(
     seeds: { first: 1, count: 1 },
     cases: [{ system, expect: [holds(transactionsSerializable), holds(linearizable)] }],
   };
-  const [recording] = runScenario(scenario, { seed: 1, changes: {}, mode, record: true }).recording
-    .cases;
+  const [recording] = runScenario(scenario, { seed: 1, mode, record: true }).recording.cases;
   const { properties, fingerprint } = recording!.result;
   const verdicts = Object.fromEntries(properties.map(({ name, verdict }) => [name, verdict]));
   const transfers = recording!.operations.filter(({ kind }) => kind === "transaction");

@@ -6,7 +6,7 @@ import { runScenario } from "../run.ts";
 import type { Scenario } from "../scenario.ts";
 
 const record = (scenario: Scenario) =>
-  runScenario(scenario, { seed: 1, changes: {}, mode: "fast", record: true }).recording;
+  runScenario(scenario, { seed: 1, mode: "fast", record: true }).recording;
 
 test("both linearizability checkers examine every operation and agree [slow]", (t) => {
   const { result, cases } = record({ ...oneLeader, cases: oneLeader.cases.slice(0, 1) });

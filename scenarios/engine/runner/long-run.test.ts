@@ -13,7 +13,7 @@ import { parseScenario } from "../../scenario-file/scenario-file.ts";
 import { runScenario } from "../run.ts";
 import { csvLog, jsonLog, twitterLog } from "./recorded-logs.test-helper.ts";
 
-const given = { seed: 7, changes: {}, mode: "fast", record: false } as const;
+const given = { seed: 7, mode: "fast", record: false } as const;
 
 for (const [name, lines] of Object.entries({ twitterLog, csvLog, jsonLog })) {
   test(`a log stored outside memory gives the same result: ${name} [slow]`, (t) => {

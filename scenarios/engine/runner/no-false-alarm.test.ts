@@ -11,7 +11,7 @@ import { readRequestLog } from "../../inputs/request-log/read-log.ts";
 import { runScenario } from "../run.ts";
 import type { Scenario } from "../scenario.ts";
 
-const plain = { seed: 1, changes: {}, mode: "fast", record: false } as const;
+const plain = { seed: 1, mode: "fast", record: false } as const;
 
 const readsAlone = (count: number): string[] => [
   "time,operation,key",
@@ -55,7 +55,7 @@ test("a read that finds no item after a delete is not stale [slow]", (t) => {
 test("the log position of every write is recorded even if the log is truncated every few writes [slow]", (t) => {
   const changes = { recordsPerCheckpoint: "50", retainedLogRecords: "5" };
   for (const seed of [4, 9, 10, 51]) {
-    const { result } = runScenario(anyWeather, { ...plain, seed, changes }).recording;
+    const { result } = runScenario(anyWeather, { ...plain, seed, settings: changes }).recording;
     t.is(result.verdict, "holds", result.sentence);
   }
 });

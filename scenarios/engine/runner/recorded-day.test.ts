@@ -9,7 +9,7 @@ import { csvLog, jsonLog, twitterLog } from "./recorded-logs.test-helper.ts";
 
 const replay = (lines: readonly string[]) => {
   const workload = recorded({ log: readRequestLog(lines) });
-  const options = { seed: 7, changes: {}, workload, mode: "fast", record: false } as const;
+  const options = { seed: 7, workload, mode: "fast", record: false } as const;
   return runScenario(aRecordedDay, options).recording.result;
 };
 

@@ -38,8 +38,7 @@ function run(clients: number, mode: "fast" | "check" = "fast") {
       },
     ],
   };
-  const [recording] = runScenario(scenario, { seed: 1, changes: {}, mode, record: true }).recording
-    .cases;
+  const [recording] = runScenario(scenario, { seed: 1, mode, record: true }).recording.cases;
   const { properties, measures, fingerprint } = recording!.result;
   const verdicts = Object.fromEntries(properties.map(({ name, verdict }) => [name, verdict]));
   return { operations: recording!.operations, verdicts, measures, fingerprint };

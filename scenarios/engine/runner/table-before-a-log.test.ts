@@ -12,7 +12,7 @@ import { runScenario } from "../run.ts";
 const replay = (...lines: string[]) => {
   const log = readRequestLog(["time,operation,key,bytes,consistent", ...lines]);
   const workload = recorded({ log, reads: "eventual" });
-  const options = { seed: 7, changes: {}, workload, mode: "fast", record: false } as const;
+  const options = { seed: 7, workload, mode: "fast", record: false } as const;
   return runScenario(aRecordedDay, options).recording.result;
 };
 

@@ -62,7 +62,7 @@ function run(
     holds,
   );
   const scenario: Scenario = { ...base, tenants, cases: [{ system: server, expect }] };
-  const run = { seed: 3, changes: {}, mode, record: true };
+  const run = { seed: 3, mode, record: true };
   const [recording] = runScenario(scenario, run).recording.cases;
   return { ...recording!, measures: recording!.result.measures };
 }
@@ -219,7 +219,7 @@ test("an invalid tenant is rejected with an error that names it", (t) => {
 
 test("clients without a workload are rejected, as is replacing several workloads with one", (t) => {
   const topology = { ...base.topology, zones: [{ name: "a", machines: 1, clients: 2 }] };
-  const options = { seed: 1, changes: {}, mode: "fast", record: false } as const;
+  const options = { seed: 1, mode: "fast", record: false } as const;
   t.throws(() => runScenario({ ...base, topology }, options), {
     instanceOf: RangeError,
     message: "the topology has 2 clients, but the scenario has no workload",

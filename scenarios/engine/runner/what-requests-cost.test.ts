@@ -144,7 +144,7 @@ function computePrice({ table = {}, before = [], call, twice }: PricedRequest): 
       seeds: { first: 1, count: 1 },
       cases: [{ system: fleet({ tables: [spec], transactions: !strong }), expect: [] }],
     }),
-    { seed: 1, changes: {}, mode: "fast", record: true },
+    { seed: 1, mode: "fast", record: true },
   ).recording;
   // Client clocks are off by less than half a second.
   const operations = cases[0]!.operations.filter(({ invoked }) => invoked > begins - ms(500));

@@ -14,7 +14,7 @@ test("an idle leader that resumes after its successor took over is not counted a
       duration: seconds(4),
       faults: [pause({ machine: "storage-a-1", from: ms(426), until: ms(2_584) })],
     },
-    { seed: 1, mode: "fast", changes: {}, record: false },
+    { seed: 1, mode: "fast", record: false },
   );
   const [{ measures, properties }] = recording.result.cases as [(typeof recording.result.cases)[0]];
   t.is(measures.elections?.value, 1);

@@ -5,7 +5,12 @@ import { briefPartition } from "./short-cut.test-helper.ts";
 
 const changes = { bug: "ack-before-quorum", heartbeat: "300ms" };
 const soon = { ...briefPartition, cases: briefPartition.cases.slice(0, 1) };
-const { result } = runScenario(soon, { seed: 3, changes, mode: "fast", record: false }).recording;
+const { result } = runScenario(soon, {
+  seed: 3,
+  settings: changes,
+  mode: "fast",
+  record: false,
+}).recording;
 
 test("a failure is explained by its minimal run, its conflicting operations and the closest passing run [slow]", (t) => {
   const why = findMinimalRun(soon, result, { changes, budget: 300_000 })!;

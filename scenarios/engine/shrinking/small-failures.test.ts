@@ -30,7 +30,7 @@ function shrinkRun(
   seed: number,
   changes: Record<string, string> = {},
 ): ShrinkResult | undefined {
-  const { properties, virtualTime } = simulate(scenario, { seed, changes }).cases[0]!;
+  const { properties, virtualTime } = simulate(scenario, { seed, settings: changes }).cases[0]!;
   const { at = virtualTime } = properties.find(
     ({ name, verdict }) => name === property && verdict === "broken",
   )!;
@@ -60,9 +60,12 @@ test("a missing write-back shrinks to one write, two reads and the lost messages
 });
 
 test("error.shrunk carries its draws, so it fails again, also in check mode [slow]", (t) => {
-  const { shrunk, message } = t.throws(() => everySeedHolds(abd, { seeds: [42], weather: 3 }), {
-    instanceOf: CheckFailure,
-  });
+  const { shrunk, message } = t.throws(
+    () => everySeedHolds(abd, { seeds: [42], randomFaults: 3 }),
+    {
+      instanceOf: CheckFailure,
+    },
+  );
   t.regex(message, /\nShrunk to 3 requests and 1 fault in /);
   t.is(simulate(shrunk, { seed: 42, check: true }).verdict, "broken");
 });

@@ -147,4 +147,4 @@ function runScript(
 export const scriptOptions = (
   { seed, changes }: Pick<ShrinkTarget, "seed" | "changes">,
   record: boolean,
-): RunOptions => ({ seed, changes, mode: "fast", record });
+): RunOptions => ({ seed, settings: changes, mode: "fast", record });

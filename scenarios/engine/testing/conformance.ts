@@ -129,7 +129,7 @@ function createRunner(system: System, options: ConformanceOptions): Runner {
         seeds: { first: 1, count: 1 },
         cases: [{ system: runRequest.system ?? system, expect }],
       });
-      const output = runScenario(conformance, { seed, changes: {}, mode, record: true });
+      const output = runScenario(conformance, { seed, mode, record: true });
       return { ...output.recording.cases[0]!, fingerprint: output.fingerprints[0]! };
     },
   };

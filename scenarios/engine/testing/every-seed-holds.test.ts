@@ -30,7 +30,7 @@ test("the results of all seeds are returned if every check passes", (t) => {
 
 test("a failed check is reported with its minimal run and replay instructions", (t) => {
   const changes = { bug: "ack-before-quorum" };
-  const error = t.throws(() => everySeedHolds(brief, { seeds: [3], changes }), {
+  const error = t.throws(() => everySeedHolds(brief, { seeds: [3], settings: changes }), {
     instanceOf: CheckFailure,
   });
   const [first, size, ...more] = error.message.split("\n");
@@ -76,7 +76,7 @@ test("an empty list of seeds is rejected", (t) => {
 });
 
 test("under random faults the history is still checked", (t) => {
-  const [result] = everySeedHolds(brief, { seeds: 1, weather: 5 });
+  const [result] = everySeedHolds(brief, { seeds: 1, randomFaults: 5 });
   t.true(result!.cases[0]!.properties.some(({ kind }) => kind === "history"));
   t.true(ms(1) < result!.virtualTime);
 });

@@ -88,7 +88,7 @@ function listPoints(
   options: SeedOptions,
   unused: UnusedInput,
 ): readonly SeedPoint<SeedOptions>[] {
-  const { changes: _, bug: __, ...rest } = options;
+  const { bug: _, ...rest } = options;
   const fixed = collectSettings(options);
   const edit = syncFileEditors.get(scenario);
   const variants = listVariants(getFileVariation(scenario.file, fixed));
@@ -133,7 +133,7 @@ export function checkSeed(
 
 /** The replay lines are one for a test, and a shell command or a scenario file. */
 function formatReplay(scenario: Scenario, seed: number, options: SeedOptions) {
-  const { weather, randomFaults = weather } = options;
+  const { randomFaults } = options;
   const changes = collectSettings(options);
   const { bug, ...settings } = changes;
   const optionTexts = [

@@ -52,7 +52,7 @@ function run(
     ],
     ...changes,
   };
-  const options = { seed: 1, changes: {}, mode: "fast", record: true } as const;
+  const options = { seed: 1, mode: "fast", record: true } as const;
   const [recording] = runScenario(scenario, options).recording.cases;
   const { measures, verdict } = recording!.result;
   return { operations: recording!.operations, measures, verdict };

@@ -70,13 +70,13 @@ for (const world of worlds) {
           t.regex(error.message, /expected/);
           return;
         }
-        const { cases, events } = simulate(short, { changes, maxEvents });
+        const { cases, events } = simulate(short, { settings: changes, maxEvents });
         const failed = cases[0]!.properties.find((each) => each.name === "assertions");
         t.not(failed?.verdict, "broken", `${name}=${value}: ${failed?.reason}`);
         if (events < maxEvents) return;
         // A cluster that never recovers holds elections until the deadline of its last guarantee.
         t.is(cases[0]!.verdict, "broken", `${name}=${value}: ${events} events`);
-        const longer = simulate(short, { changes, maxEvents: 10 * maxEvents });
+        const longer = simulate(short, { settings: changes, maxEvents: 10 * maxEvents });
         t.true(longer.events < 10 * maxEvents, `${name}=${value}: ${longer.events} events`);
       }),
       { numRuns: 20 },
@@ -88,7 +88,7 @@ test("the wait for Regions without a stable leader does not postpone its own dea
   const { duration: _, ...first } = globalTable.cases[0]!;
   const short = { ...globalTable, duration: seconds(0.2), cases: [first] };
   const [result] = simulate(short, {
-    changes: { failureDetectionTimeout: "1us" },
+    settings: { failureDetectionTimeout: "1us" },
     maxEvents: 2 * maxEvents,
   }).cases;
   const { verdict, reason } = result!.properties.find(({ name }) => name === "regions-converge")!;

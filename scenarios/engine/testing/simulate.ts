@@ -20,10 +20,6 @@ export interface SimulateOptions {
   readonly check?: boolean;
   /** A run that exceeds this many events has the verdict "unknown". Defaults to no limit. */
   readonly maxEvents?: number;
-  /** @deprecated Use `settings`. */
-  readonly changes?: Readonly<Record<string, string>>;
-  /** @deprecated Use `randomFaults`. */
-  readonly weather?: number;
 }
 
 export const simulationKeys: OptionKeys<Omit<SimulateOptions, "seed">> = {
@@ -32,8 +28,6 @@ export const simulationKeys: OptionKeys<Omit<SimulateOptions, "seed">> = {
   randomFaults: true,
   check: true,
   maxEvents: true,
-  changes: "settings",
-  weather: "randomFaults",
 };
 
 const ownCheckAdvice = "add holds(check) to a case's expect, or pass checks to everyScenarioHolds";
@@ -100,8 +94,7 @@ function run(
 
 /** Returns the setting overrides, including the bug. */
 export function collectSettings({
-  changes = {},
-  settings = changes,
+  settings = {},
   bug,
 }: SimulateOptions): Readonly<Record<string, string>> {
   if (bug === undefined) return settings;
@@ -113,6 +106,6 @@ export function collectSettings({
 
 export const applyRandomFaultOption = (
   scenario: Scenario,
-  { weather, randomFaults = weather }: Pick<SimulateOptions, "randomFaults" | "weather">,
+  { randomFaults }: Pick<SimulateOptions, "randomFaults">,
 ): Scenario =>
   randomFaults === undefined ? scenario : underRandomFaults(readScenario(scenario), randomFaults);

@@ -73,7 +73,7 @@ const reportedFiles = new WeakSet<object>();
 
 export function warnOfSingleRun(
   scenario: Scenario,
-  { seed, changes, settings = changes }: { seed?: number; settings?: object; changes?: object },
+  { seed, settings }: { seed?: number; settings?: object },
   result?: RunResult,
 ): void {
   if (scenario.file === undefined || reportedFiles.has(scenario.file)) return;

@@ -44,7 +44,7 @@ workload: {rate: 20/s, requests: put, keys: 500, items: 0, itemBytes: 900B, attr
 faults: [{at: 20s, add-index: {name: by-day, partitionKey: day, wcu: 10}}]
 duration: 30s
 expect: {metrics: {indexLagMax: {min: 5s}}}`);
-    const options = { seed: 1, changes: {}, mode: "fast", record: false } as const;
+    const options = { seed: 1, mode: "fast", record: false } as const;
     const { verdict, sentence } = runScenario(file, options).recording.result;
     t.is(verdict, "holds", sentence);
   });

@@ -3,11 +3,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import test from "ava";
 import { parse } from "yaml";
-import {
-  type FinalCheck,
-  runCheck,
-  type World,
-} from "../../../properties/contracts/property.ts";
+import { type FinalCheck, runCheck, type World } from "../../../properties/contracts/property.ts";
 import type { Measures } from "../../../properties/results/measure.ts";
 import { type BugCatalog, buildReproduction } from "../../engine/bug-search/injected-bug.ts";
 import { holds } from "../../engine/scenario.ts";

@@ -7,7 +7,7 @@ import { parseScenario } from "../scenario-file.ts";
 
 async function run(system: string, text: string, seed = 1) {
   const file = await parseScenario(`systems: ["${system}"]\n${text}`);
-  const options = { seed, changes: {}, mode: "fast", record: false } as const;
+  const options = { seed, mode: "fast", record: false } as const;
   const result = runScenario(file, options).recording.result.cases[0]!;
   const metric = (name: string) => result.measures[name]!.value;
   return { ...result, metric, outcome: describeCaseOutcome(result) };

@@ -27,7 +27,7 @@ table: { wcu: 100, rcu: 3000, ${table} }
 workload: { rate: 20/s, requests: { ${requests} }, index: by-day, keys: 200, items: ${items} }
 faults: [${addIndex}, ${fault}]
 duration: 15s`);
-    const options = { seed: 1, changes: {}, mode: "fast", record: true } as const;
+    const options = { seed: 1, mode: "fast", record: true } as const;
     const { result, operations } = runScenario(scenario, options).recording.cases[0]!;
     const activeAt = (2 + result.measures.indexBackfillTime!.value) * 1e6;
     const reads = operations.filter(({ kind }) => kind === "query" || kind === "scan");

@@ -6,7 +6,7 @@ import { runScenario } from "../../engine/run.ts";
 import { parseScenario } from "../scenario-file.ts";
 
 async function run(seed: number, ...lines: readonly string[]) {
-  const options = { seed, changes: {}, mode: "fast", record: false } as const;
+  const options = { seed, mode: "fast", record: false } as const;
   const { result } = runScenario(await parseScenario(lines.join("\n")), options).recording;
   const { facts, verdict } = result.cases[0]!;
   return { ...facts!, verdict };

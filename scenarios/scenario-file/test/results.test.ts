@@ -13,8 +13,7 @@ import { dynamodb } from "../../systems/dynamodb.ts";
 import { parseScenario } from "../scenario-file.ts";
 
 const run = async (text: string) =>
-  runScenario(await parseScenario(text), { seed: 1, changes: {}, mode: "fast", record: false })
-    .recording.result;
+  runScenario(await parseScenario(text), { seed: 1, mode: "fast", record: false }).recording.result;
 
 const countFailovers = async (more: string) =>
   (await run(`systems: [dynamodb, mongodb, postgres]\nworkload: {rate: 2/s}\n${more}`)).cases.map(
@@ -100,7 +99,7 @@ test("items that share a partition key are distinct in DynamoDB", async (t) => {
   const scenario = await parseScenario(
     "{systems: [dynamodb], workload: {rate: 20/s, requests: add-one, keys: 3, sortKeys: 3}, duration: 1s}",
   );
-  const options = { seed: 1, changes: {}, mode: "fast", record: false } as const;
+  const options = { seed: 1, mode: "fast", record: false } as const;
   const { verdict, cases } = runScenario(scenario, options).recording.result;
   t.is(verdict, "holds");
   t.like(cases[0]!.facts!.writes, { losses: [], appliedTwice: 0 });
@@ -109,7 +108,7 @@ test("items that share a partition key are distinct in DynamoDB", async (t) => {
 test("a single replication group rejects sort keys, which it would ignore", async (t) => {
   const sorted = await parseScenario("{systems: [dynamodb], workload: {sortKeys: 3}}");
   const cases = [{ system: dynamodb(), expect: [] }];
-  const options = { seed: 1, changes: {}, mode: "fast", record: false } as const;
+  const options = { seed: 1, mode: "fast", record: false } as const;
   t.throws(() => runScenario({ ...sorted, cases }, options), {
     message: /no table with a sort key/,
   });
@@ -123,7 +122,6 @@ faults: [{at: 10s, isolate: us-east-1, for: 20s}]
 duration: 40s`);
   const { result } = runScenario(file, {
     seed: 3,
-    changes: {},
     mode: "fast",
     record: false,
   }).recording;

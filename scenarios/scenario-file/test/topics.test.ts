@@ -16,7 +16,7 @@ import { parseScenario } from "../scenario-file.ts";
 async function run(text: string, expect: Scenario["cases"][number]["expect"] = []) {
   const file = await parseScenario(`systems: [dynamodb]\n${text}`);
   const cases = file.cases.map((each) => ({ ...each, expect: [...each.expect, ...expect] }));
-  const options = { seed: 1, changes: {}, mode: "fast", record: false } as const;
+  const options = { seed: 1, mode: "fast", record: false } as const;
   const { verdict, cases: results } = runScenario({ ...file, cases }, options).recording.result;
   const { measures, properties } = results[0]!;
   const failures = properties

@@ -10,7 +10,8 @@ workload: { rate: 40/s, keys: 20, reads: strong }
 faults: [{ at: 2s, outage: us-east-1, for: 5s }]
 duration: 10s`);
   const run = (seed: number, changes = {}) =>
-    runScenario(scenario, { seed, changes, mode: "fast", record: false }).recording.result.verdict;
+    runScenario(scenario, { seed, settings: changes, mode: "fast", record: false }).recording.result
+      .verdict;
   const seeds = Array.from({ length: 10 }, (_, index) => index + 1);
   for (const seed of seeds) t.is(run(seed), "holds", `seed ${seed}`);
   t.true(seeds.some((seed) => run(seed, { bug: "witness-reports-stale-position" }) === "broken"));

@@ -24,7 +24,7 @@ for (const [seed, situation] of [
   [10225, "a write at level ANY has no replica left to wait for and no hint"],
 ] as const) {
   test(`no check fails when ${situation} [check]`, (t) => {
-    const options = { seed, changes: {}, mode: "fast", record: false } as const;
+    const options = { seed, mode: "fast", record: false } as const;
     const { result } = runScenario(
       fuzzScenario("test", (random, transport) => drawCassandraRun(random, transport)),
       options,

@@ -10,7 +10,7 @@ faults: [{ at: 2s, crash: storage-a-1, for: 90s }]
 duration: 92s`;
 
 async function run(changes: Record<string, string>, text = file) {
-  const options = { seed: 1, mode: "fast", record: false, changes } as const;
+  const options = { seed: 1, mode: "fast", record: false, settings: changes } as const;
   const { result } = runScenario(await parseScenario(text), options).recording;
   return formatHeadline(describeOutcome(result));
 }

@@ -101,7 +101,7 @@ export function runCapacityCase({
         },
       ],
     }),
-    { seed: 1, changes: {}, mode: "fast", record: false },
+    { seed: 1, mode: "fast", record: false },
   ).recording;
   const { properties, measures } = result.cases[0]!;
   const broken = properties.filter(({ verdict }) => verdict === "broken");

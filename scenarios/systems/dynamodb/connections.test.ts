@@ -55,7 +55,6 @@ function run(
   };
   const { result, cases } = runScenario(scenario, {
     seed,
-    changes: {},
     mode: "fast",
     record: true,
   }).recording;

@@ -55,7 +55,7 @@ for (const [rate, options, time, supply] of loads)
     };
     const { stream } = planCapacity({
       load: { ...load, length: "1h" },
-      changes,
+      settings: changes,
     });
     t.is(stream!.fallsBehindAt !== undefined, rate > supply);
     const { metrics } = run([{ name: "a", kind: "archive", function: options }], {
@@ -101,7 +101,7 @@ const planStream = (load: object, time = "1s", table?: object) =>
   planCapacity({
     table: table as never,
     load: { writes: "1", keys: "1", ...load },
-    changes: { consumerProcessingTime: time },
+    settings: { consumerProcessingTime: time },
   }).stream!;
 
 test("a plan's longest wait is that of a spike's last record", (t) => {

@@ -5,7 +5,8 @@ import { drawDynamodbRun } from "./fuzz.ts";
 
 function run(seed: number, changes: Record<string, string> = {}) {
   const scenario = fuzzScenario("dynamodb", drawDynamodbRun);
-  return runScenario(scenario, { seed, changes, mode: "fast", record: false }).recording.result;
+  return runScenario(scenario, { seed, settings: changes, mode: "fast", record: false }).recording
+    .result;
 }
 
 const seeds = (count: number): number[] => Array.from({ length: count }, (_, index) => index + 1);

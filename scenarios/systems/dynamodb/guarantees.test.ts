@@ -15,7 +15,7 @@ function run(faults: readonly FaultSpec[], changes: Record<string, string> = {})
   const cases = [{ system: leaderCrash.cases[0]!.system, expect: [] }];
   const { result } = runScenario(
     { ...leaderCrash, faults, cases, duration: seconds(2) },
-    { seed: 1, changes, mode: "fast", record: false },
+    { seed: 1, settings: changes, mode: "fast", record: false },
   ).recording;
   const { verdict, properties, evidence } = result.cases[0]!;
   const outcome = (check: string) =>
@@ -96,7 +96,7 @@ function runWithHandovers(until: number) {
   };
   return runScenario(
     { ...leaderCrash, faults: [], cases: [{ system, expect: [] }], duration: seconds(1) },
-    { seed: 1, changes: {}, mode: "fast", record: false },
+    { seed: 1, mode: "fast", record: false },
   ).recording.result.cases[0]!;
 }
 

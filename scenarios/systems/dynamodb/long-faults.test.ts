@@ -44,7 +44,7 @@ function run({ system, table }: Deployment, overrides: Partial<Scenario>, seed =
     cases: [{ system, expect: [] }],
     ...overrides,
   };
-  const options = { seed, changes: {}, mode: "fast", record: false } as const;
+  const options = { seed, mode: "fast", record: false } as const;
   const { verdict, sentence, cases } = runScenario(scenario, options).recording.result;
   return { verdict, sentence, value: (name: string) => cases[0]!.measures[name]!.value };
 }

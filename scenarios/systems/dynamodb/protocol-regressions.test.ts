@@ -55,7 +55,6 @@ function findFailures(
   };
   const { result } = runScenario(scenario, {
     seed: 1,
-    changes: {},
     mode: "fast",
     record: false,
     maxEvents: 30_000,

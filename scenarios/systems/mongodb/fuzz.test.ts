@@ -143,7 +143,7 @@ test("members that are still applying a migration have converged, even if the op
 });
 
 test("a deposed primary may apply a write that another shard has applied [slow]", (t) => {
-  const options = { seed: 9217, changes: {}, mode: "fast", record: false } as const;
+  const options = { seed: 9217, mode: "fast", record: false } as const;
   const { result } = runScenario(withoutVariations, options).recording;
   t.is(result.verdict, "holds", result.sentence);
 });

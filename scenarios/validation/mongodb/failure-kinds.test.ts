@@ -11,7 +11,7 @@ async function runFile(fault: string, { seed = 1, rate = 10, duration = 50, more
   const scenario = await parseScenario(
     `systems: [mongodb]\nworkload: { rate: ${rate}/s }\nduration: ${duration}s\nfaults: [${fault}]\n${more}`,
   );
-  const { recording } = runScenario(scenario, { seed, changes: {}, mode: "fast", record: true });
+  const { recording } = runScenario(scenario, { seed, mode: "fast", record: true });
   const { operations, result } = recording.cases[0]!;
   const requests = operations.filter(({ phase }) => phase === "load");
   return {

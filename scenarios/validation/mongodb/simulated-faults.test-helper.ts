@@ -92,7 +92,7 @@ export function simulateIncrements(
     seeds: { first: 1, count: 1 },
     cases: [{ system: mongodb(options), expect: [] }],
   });
-  const run = runScenario(increments, { seed, changes: {}, mode: "fast", record: true });
+  const run = runScenario(increments, { seed, mode: "fast", record: true });
   const { operations, result } = run.recording.cases[0]!;
   const writes = operations.filter(({ phase }) => phase === "load");
   const outcome: Outcome = {

@@ -21,7 +21,6 @@ type Element<Value> = Value extends readonly (infer Each)[] ? Each : Value;
  *
  * - `true` accepts the key.
  * - `false` accepts it without suggesting it, for a key that callers pass on by spreading a result.
- * - The name of another key marks this one as its deprecated alias.
  * - `timeRule` accepts a duration, or a list or distribution of durations.
  * - A table validates the keys of the value, or of each element if the value is a list.
  * - A function selects that table for each object.
@@ -30,7 +29,6 @@ export type OptionKeys<Options> = {
   readonly [Key in AnyKey<Options>]:
     | boolean
     | typeof timeRule
-    | AnyKey<Options>
     | OptionKeys<Element<Member<Options, Key>>>
     | SelectKeys;
 };
@@ -47,7 +45,7 @@ export const acceptKeys = <Table extends object>(table: Table) =>
 
 /**
  * @param caller the name of the function that received the options
- * @throws RangeError for an unknown key, or for an option that is given under both of its names
+ * @throws RangeError for an unknown key
  */
 export function validateOptions<Options extends object>(
   caller: string,
@@ -69,23 +67,14 @@ function validateKeys(caller: string, path: string, options: object, keys: objec
     const value = values[key];
     if (value === undefined) continue;
     if (!Object.hasOwn(rules, key)) {
-      const names = Object.keys(rules).filter(
-        (name) => rules[name] !== false && typeof rules[name] !== "string",
-      );
+      const names = Object.keys(rules).filter((name) => rules[name] !== false);
       throw new RangeError(
         `unknown option "${path}${key}" for ${caller}()${didYouMean(key, names)}`,
       );
     }
     const rule = rules[key];
-    if (typeof rule === "string" && values[rule] !== undefined) {
-      throw new RangeError(
-        `${caller}() got both "${path}${rule}" and its deprecated name "${key}": expected only "${rule}"`,
-      );
-    }
-    const nested = typeof rule === "string" ? rules[rule] : rule;
-    if (nested === timeRule) validateTimes(caller, path + key, value);
-    else if (typeof nested !== "boolean")
-      validateNested(caller, path + key, value, nested as object);
+    if (rule === timeRule) validateTimes(caller, path + key, value);
+    else if (typeof rule !== "boolean") validateNested(caller, path + key, value, rule as object);
   }
 }
 

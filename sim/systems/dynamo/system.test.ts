@@ -37,7 +37,7 @@ test("a joining node gets its share of the keys, and their previous owners drop 
       },
     ],
   });
-  const options = { seed: 1, changes: {}, mode: "check", record: false } as const;
+  const options = { seed: 1, mode: "check", record: false } as const;
   const { properties } = runScenario(joining, options).recording.result.cases[0]!;
   t.deepEqual(
     properties.filter(({ verdict }) => verdict !== "holds"),

@@ -73,7 +73,7 @@ export function runTrial(trial: Trial) {
         },
       ],
     }),
-    { seed: trial.seed ?? 1, changes: {}, mode: "fast", record: false },
+    { seed: trial.seed ?? 1, mode: "fast", record: false },
   ).recording;
   const { properties, measures } = result.cases[0]!;
   const broken = properties

@@ -61,7 +61,13 @@ async function simulate(request: LabRequest, catalog: Catalog) {
   const loaded = await loadScenario(request, catalog);
   const changes = listChanges(loaded.state, loaded.scenario);
   const scenario = mergeIdenticalCases(loaded.scenario, changes);
-  const options = { seed, changes, mode: "fast", record: true, hashStates: false } as const;
+  const options = {
+    seed,
+    settings: changes,
+    mode: "fast",
+    record: true,
+    hashStates: false,
+  } as const;
   const observed: { assembled: Assembled; fleet: ReturnType<typeof recordFleet> }[] = [];
   const output = runWithObservers(scenario, options, (assembled) => {
     const fleet = recordFleet(assembled);

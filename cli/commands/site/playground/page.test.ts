@@ -90,7 +90,7 @@ test.serial("a released link keeps its fingerprint [needs chromium]", async (t) 
   });
   const scenario = replaceFaults(leaderCrash, [...leaderCrash.faults, partition]);
   const changes = { leaderLease: "1s", "topology.timerPhases": "fixed" };
-  const options = { seed: 7, changes, mode: "fast", record: false } as const;
+  const options = { seed: 7, settings: changes, mode: "fast", record: false } as const;
   const { fingerprint } = runScenario(scenario, options).recording.result;
   t.is(await getFingerprint(), fingerprint);
   // The address now has the converted link.

@@ -143,7 +143,7 @@ test("empty-answer-kept-for-ever is caught by dns-clients-return when clients re
   const verdictWith = (changes: Readonly<Record<string, string>>) =>
     runScenario(asIn2025, {
       seed: 1,
-      changes,
+      settings: changes,
       mode: "fast",
       record: false,
     }).recording.result.cases[0]!.properties.find(({ name }) => name === dnsClientsRecover.name)!

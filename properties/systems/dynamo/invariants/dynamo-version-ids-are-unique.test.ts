@@ -7,7 +7,6 @@ test("a version name may be reused if the coordinator crashed before flushing th
   // on its disk.
   const { result } = runScenario(anyMachineMayDie, {
     seed: 354,
-    changes: {},
     mode: "fast",
     record: false,
   }).recording;

@@ -48,5 +48,5 @@ export const recordTableRun = (
         },
       ],
     }),
-    { seed: 1, changes: {}, mode: "fast", record: true },
+    { seed: 1, mode: "fast", record: true },
   ).recording;

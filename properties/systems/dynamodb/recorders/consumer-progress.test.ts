@@ -5,7 +5,7 @@ import { seconds } from "../../../../sim/kernel/time.ts";
 
 const { answer: _, ...scenario } = streamAggregate;
 const short = { ...scenario, duration: seconds(3), cases: scenario.cases.slice(0, 1) };
-const { recording } = runScenario(short, { seed: 7, changes: {}, mode: "fast", record: true });
+const { recording } = runScenario(short, { seed: 7, mode: "fast", record: true });
 const { consumers = [], film, result } = recording.cases[0]!;
 
 test("consumers' read counts match the records they applied, and no backlog remains at the end", (t) => {

@@ -44,7 +44,7 @@ const overloaded = (admission: "gac" | "static" | "none") =>
         },
       ],
     }),
-    { seed: 1, changes: {}, mode: "fast", record: true },
+    { seed: 1, mode: "fast", record: true },
   ).recording.cases[0]!.tokens;
 
 const least = (levels: readonly (readonly [at: number, units: number])[]): number =>

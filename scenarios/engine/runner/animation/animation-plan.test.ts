@@ -8,13 +8,13 @@ import { prepare } from "../prepare/prepare.ts";
 import { planAnimation } from "./animation-plan.ts";
 
 test("an animation waits for a write to propagate only if writes do [slow]", (t) => {
-  const options = { seed: 7, changes: {}, mode: "fast", record: true } as const;
+  const options = { seed: 7, mode: "fast", record: true } as const;
   const scenario = { ...indexLag, cases: indexLag.cases.slice(0, 1) };
   const { recording, traces } = runScenario(scenario, options);
   const { film, operations, postures } = recording.cases[0]!;
   t.true(film!.steps.some(({ name }) => name === "write reaches the GSI"));
 
-  const { assembled } = prepare(scenario, options)[0]!;
+  const { assembled } = prepare(scenario, { ...options, changes: {} })[0]!;
   const write = film!.steps.find(({ name }) => name === "write")!;
   const load = listWorkloadOperations(operations).filter(({ invoked }) => invoked === write.from);
   const run = { trace: traces[0]!, statuses: postures, load, system: assembled.system };

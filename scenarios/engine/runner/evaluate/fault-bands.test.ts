@@ -24,7 +24,7 @@ function summarizeRun(system: Case["system"], timeline: unknown[], record = fals
     faults: readSchedule(timeline),
     cases: [{ system, expect: [] }],
   };
-  const { recording } = runScenario(scenario, { seed: 1, changes: {}, mode: "fast", record });
+  const { recording } = runScenario(scenario, { seed: 1, mode: "fast", record });
   return recording.result.cases[0]!.faults.map(({ summary }) => summary);
 }
 
@@ -112,7 +112,7 @@ test("a restart lasts until a slow shutdown is complete", (t) => {
     faults: readSchedule([{ at: "500ms", restart: "storage-b-1", for: "100ms" }]),
     cases: [{ system: mongodb({ shutdownTimeout: ms(2_000) }), expect: [] }],
   };
-  const options = { seed: 1, changes: {}, mode: "fast", record: false } as const;
+  const options = { seed: 1, mode: "fast", record: false } as const;
   const [band] = runScenario(scenario, options).recording.result.cases[0]!.faults;
   t.true(band!.until >= ms(2_500) && band!.until < ms(3_000), `${band!.until}`);
   t.regex(band!.summary!, /restarted once its shutdown was complete/);

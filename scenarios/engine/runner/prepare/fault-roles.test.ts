@@ -53,7 +53,7 @@ test("a second crash of the leader hits the machine that took over in the real r
   t.not(second!.machine, "storage-b");
   const { recording } = runScenario(
     { ...build(timeline, dynamodb({ firstLeader: "b" })), settle: seconds(4) },
-    { seed: 1, changes: {}, mode: "fast", record: false },
+    { seed: 1, mode: "fast", record: false },
   );
   t.is(recording.result.cases[0]!.measures.leaderTerms?.value, 3);
 });
@@ -84,7 +84,7 @@ const measureWithClientSkew = (system: Case["system"], by: string | undefined) =
       duration: seconds(2),
       settle: seconds(1),
     },
-    { seed: 1, changes: {}, mode: "fast", record: false },
+    { seed: 1, mode: "fast", record: false },
   ).recording.result.cases[0]!.measures;
 
 test("a wrong client clock does not change the workload", (t) => {

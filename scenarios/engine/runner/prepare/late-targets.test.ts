@@ -12,7 +12,7 @@ import { computeConfigHash } from "./config-hash.ts";
 import type { RoleResolution } from "./fault-roles.ts";
 import { prepare } from "./prepare.ts";
 
-const options = { seed: 3, changes: {}, mode: "fast", record: true, testsCauses: false } as const;
+const options = { seed: 3, mode: "fast", record: true, testsCauses: false } as const;
 
 const needsProbe = (source: Scenario): boolean =>
   planRun(source, options).cases[0]!.assembled.lateTargets === undefined;
@@ -44,7 +44,7 @@ for (const [name, createSource] of Object.entries(sources)) {
     const source = createSource();
     t.false(needsProbe(source));
     const { recording, traces } = runScenario(source, options);
-    const cases = prepare(source, options);
+    const cases = prepare(source, { ...options, changes: {} });
     t.is(recording.result.configHash, computeConfigHash(source, cases));
     const { chosen, name: caseName, assembled } = cases[0]!;
     const probed = runCase(chosen, caseName, assembled, { ...resultOnly, ...options });
@@ -75,7 +75,8 @@ test("a probe is used if a role decides how many faults there are", (t) => {
 test("validation takes the machines that have the roles at the start", (t) => {
   const listTargets = (first: object, roles?: RoleResolution) => {
     const source = onSystem([first, { at: "4500ms", pause: "leader", for: "100ms" }], dynamodb());
-    const { schedule } = prepare(source, { ...options, ...(roles && { roles }) })[0]!.assembled;
+    const { schedule } = prepare(source, { ...options, changes: {}, ...(roles && { roles }) })[0]!
+      .assembled;
     return schedule.flatMap(listFaultTargets);
   };
   const shortCrash = { at: "500ms", crash: "leader", for: "3500ms" };

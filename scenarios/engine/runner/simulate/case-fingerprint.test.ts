@@ -54,7 +54,7 @@ function runVariant(changes: Partial<typeof original>): CaseFingerprint {
   const { answer: _, ...base } = leaderCrash;
   const { recording, fingerprints } = runScenario(
     { ...base, workload, faults: [], duration: ms(200), cases: [{ system, expect: [] }] },
-    { seed: 1, changes: {}, mode: "fast", record: false },
+    { seed: 1, mode: "fast", record: false },
   );
   return { ...fingerprints[0]!, combined: recording.result.fingerprint };
 }

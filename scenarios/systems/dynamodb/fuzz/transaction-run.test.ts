@@ -17,7 +17,7 @@ const scenario = fuzzScenario("dynamodb", (random) => {
 function checkValidation(changes: Record<string, string>): string | undefined {
   const { result } = runScenario(scenario, {
     seed: 1,
-    changes: { oneRoundReadTransactions: "false", ...changes },
+    settings: { oneRoundReadTransactions: "false", ...changes },
     mode: "fast",
     record: false,
   }).recording;

@@ -21,7 +21,7 @@ function run(table: Partial<DescribedTable>, rate: readonly [from: number, lengt
   const load = rate.map(([from, length]) => ({ from, to: from, length: seconds(length) }));
   const scenario = applyWorkloadOverrides(myTable.about!(table), { rate: load, writes: 1 });
   const changes = { ...faster, "client.retries": "off" };
-  const options = { seed: 1, changes, mode: "fast", record: false, usage: true } as const;
+  const options = { seed: 1, settings: changes, mode: "fast", record: false, usage: true } as const;
   const { recording } = runScenario(scenario, options);
   const [first] = recording.cases;
   const value = (name: string) => first!.result.measures[name]?.value;

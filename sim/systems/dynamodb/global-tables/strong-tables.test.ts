@@ -94,7 +94,7 @@ test("one of two concurrent writes from different Regions is rejected, and a Reg
         },
       ],
     }),
-    { seed: 1, changes: {}, mode: "fast", record: false },
+    { seed: 1, mode: "fast", record: false },
   ).recording;
   t.is(result.verdict, "holds", result.sentence);
 });

@@ -58,7 +58,7 @@ function run(us: Partial<Mix>, eu: Partial<Mix>, keys: number, seed = 1) {
         },
       ],
     }),
-    { seed, changes: {}, mode: "fast", record: true },
+    { seed, mode: "fast", record: true },
   ).recording.cases[0]!;
   const broken = result.properties.filter(({ verdict }) => verdict === "broken");
   return { broken: broken.map(({ name, reason }) => `${name}: ${reason}`), operations };

@@ -141,7 +141,6 @@ export function splitScenario(trial: SplitTrial): Scenario {
 export function runSplit(trial: SplitTrial, seed: number, mode: "fast" | "check" = "fast") {
   const outcome = runScenario(splitScenario(trial), {
     seed,
-    changes: {},
     mode,
     record: false,
   });

@@ -102,7 +102,7 @@ test("a TTL deletion in one Region is replicated to the other as an ordinary del
         },
       ],
     }),
-    { seed: 1, changes: {}, mode: "fast", record: true },
+    { seed: 1, mode: "fast", record: true },
   ).recording;
   const reasons = result.cases[0]!.properties.filter(
     ({ verdict, kind }) => verdict !== "holds" && kind !== "invariant",

@@ -80,7 +80,7 @@ test("TTL deletions do not fill the queue of a GSI sized for the table's writes 
       burstSeconds: 0,
       gsiMinQueueSize: 40,
     }),
-    { changes: { "client.retries": "off" } },
+    { settings: { "client.retries": "off" } },
   );
   t.deepEqual(reasons(result), []);
   t.is(result.cases[0]!.measures.throttled?.value, undefined);

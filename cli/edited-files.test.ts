@@ -4,11 +4,13 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
 import { createTestCli } from "./commands.test-helper.ts";
+import { readVersion } from "./process/version.ts";
 
 const read = (name: string): string =>
   readFileSync(new URL(`test/released/${name}`, import.meta.url), "utf8");
 
-const least = read("least.json");
+// In a file of another version, a missing bug, machine or check would not be bad input.
+const least = read("least.json").replace("0.1.0", readVersion().number);
 
 const scenarios: readonly (readonly [from: string, to: string, sentence: string])[] = [
   [

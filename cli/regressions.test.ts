@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import test from "ava";
 import { bugs } from "../sim/systems/dynamodb/bugs.ts";
-import { findStoredScenario } from "./commands/replay/stored-version.ts";
+import { findScenario } from "./catalog/catalog.ts";
 import { parseScenarioFile } from "./commands/shrink/read-scenario-file.ts";
 import { replayScenario } from "./commands/shrink/replay-scenario.ts";
 
@@ -20,7 +20,7 @@ for (const name of files) {
   const file = parseScenarioFile(readFileSync(new URL(name, folder), "utf8"), name);
 
   test(`${name}: ${file.breaks.property} is violated with the bug and holds without it`, async (t) => {
-    const scenario = await findStoredScenario({ scenarios }, file);
+    const scenario = await findScenario({ scenarios }, file.scenario, file);
     t.deepEqual(file.changes, { bug: name.replace(".json", "") });
     const again = replayScenario(scenario, file);
     t.true(again.reproduced, again.sentence);

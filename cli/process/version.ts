@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 export interface Version {
-  /** The version in package.json, such as "0.1.0". */
+  /** The version in package.json. */
   readonly number: string;
   /**
    * The commit, such as "1a2b3c4d5e6f", followed by ", modified" if the work tree has changes.
@@ -22,7 +22,15 @@ export function readVersion(): Version {
 }
 
 /** The fields that identify the writer of a stored file or a JSON document. */
-export function readVersionFields(): { readonly version: string; readonly commit?: string } {
+export interface StoredVersion {
+  readonly version: string;
+  readonly commit?: string;
+}
+
+export const isOtherVersion = ({ version }: StoredVersion): boolean =>
+  version !== readVersion().number;
+
+export function readVersionFields(): StoredVersion {
   const { number, commit } = readVersion();
   return { version: number, ...(commit !== undefined && { commit }) };
 }
@@ -35,9 +43,12 @@ function findVersion(): Version {
   return { number: version, commit: readCommit(root) };
 }
 
-/** Formats a version, such as "quorate 0.1.0 (commit 1a2b3c4d5e6f, modified)". */
+/** Formats a version, such as "quorate 1.2.3 (commit 1a2b3c4d5e6f, modified)". */
 export const formatVersion = ({ number, commit }: Version): string =>
   `quorate ${number}${commit === undefined ? "" : ` (commit ${commit})`}`;
+
+export const formatStoredVersion = ({ version, commit }: StoredVersion): string =>
+  formatVersion({ number: version, commit });
 
 function findPackageRoot(folder: string): string {
   return existsSync(join(folder, "package.json")) ? folder : findPackageRoot(dirname(folder));

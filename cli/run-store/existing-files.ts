@@ -7,9 +7,9 @@ import { countOf } from "../../sim/parts/text/number-text.ts";
 import { withWriteLock } from "../files/folder-lock.ts";
 import { createTempPath } from "../files/temp-paths.ts";
 import { type FileChunks, replaceFile } from "../files/write-file.ts";
+import { looksLikeOutput } from "../migrations/unrecorded-output.ts";
 import type { Io } from "../terminal/io.ts";
 import { printable } from "../terminal/printable.ts";
-import { isEarlierOutput } from "./earlier-output.ts";
 import {
   checkPageHash,
   findOwners,
@@ -55,7 +55,7 @@ export function describeObstacle(
   if (!stats.isFile()) return `is a ${stats.isDirectory() ? "folder" : "link or device"}`;
   if (receivesOutput(io, path)) return "receives this command's redirected output";
   if (stats.size === 0 || listHashes(records, path).length > 0) return undefined;
-  if (checkPageHash(path) !== undefined || isEarlierOutput(path)) return undefined;
+  if (checkPageHash(path) !== undefined || looksLikeOutput(path)) return undefined;
   // Another command may have recorded and written the file since the records were read.
   if (listHashes(readRecordsOf([path]), path).length > 0) return undefined;
   return `was not written by ${writer}`;
@@ -77,7 +77,7 @@ export const isUnverifiable = (path: string, records = readRecordsOf([path])): b
   lstatSync(path, { throwIfNoEntry: false })?.isFile() === true &&
   listHashes(records, path).length === 0 &&
   checkPageHash(path) === undefined &&
-  isEarlierOutput(path);
+  looksLikeOutput(path);
 
 const backupReasons = {
   changed: ["has changed since Quorate wrote it", "have changed since Quorate wrote them"],

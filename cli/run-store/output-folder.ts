@@ -24,7 +24,6 @@ import { clearLeftovers, createTempPath } from "../files/temp-paths.ts";
 import { type FileChunks, moveOver, writeChunks } from "../files/write-file.ts";
 import { UsageError } from "../process/usage-error.ts";
 import type { Io } from "../terminal/io.ts";
-import { completionMarker } from "./earlier-output.ts";
 import {
   backUpFiles,
   describeObstacle,
@@ -34,6 +33,7 @@ import {
   writeNote,
 } from "./existing-files.ts";
 import { keepIfBlocked, moveAside } from "./open-output.ts";
+import { completionMarker } from "./output-markers.ts";
 import {
   findOwners,
   findWriters,

@@ -4,7 +4,7 @@ import { formatRunFile, parseRunFile, type RunFile } from "./run-file.ts";
 
 const run: RunFile = {
   tool: "quorate",
-  version: "0.1.0",
+  version: "1.2.3",
   commit: "1a2b3c4d5e6f",
   scenario: "leader-crash",
   seed: 7,

@@ -25,6 +25,7 @@ import {
   texts,
 } from "../files/file-schemas.ts";
 import type { SecretPositions } from "../files/secret-positions.ts";
+import { migrateRunFile } from "../migrations/run-files.ts";
 import { UsageError } from "../process/usage-error.ts";
 import {
   type FileTable,
@@ -86,15 +87,20 @@ export interface RunFile {
   readonly configHash: string;
   readonly fingerprint: string;
   readonly cases: readonly StoredCase[];
-  /** Absent up to version 0.3.0. */
+  /** Without it, a replay reads the scenario and the workload from their recorded paths. */
   readonly inputs?: StoredInputs;
+  /**
+   * The fingerprints hash the roles' private state, so a match proves that the events are the same,
+   * but a mismatch proves nothing. Only a migration sets it.
+   */
+  readonly hasStateFingerprint?: true;
 }
 
 export interface StoredCase {
   readonly name: string;
   readonly fingerprint: string;
   readonly events: number;
-  /** Fingerprints of the events, the history and the storage. Absent in version 0.1.0. */
+  /** Fingerprints of the events, the history and the storage. A state fingerprint has none. */
   readonly parts?: FingerprintParts;
 }
 
@@ -179,7 +185,8 @@ export function parseRunFile(content: string, name: string): ParsedRunFile {
   }
   const run: RunFile = parseWithSchema(runFileSchema, document, name);
   // The playground computes no checksum, and writes null.
-  return { run, edited: document.checksum !== null && document.checksum !== checksum(run) };
+  const edited = document.checksum !== null && document.checksum !== checksum(run);
+  return { run: migrateRunFile(run), edited };
 }
 
 /** Distinguishes an edited file from a changed program. It is not a security measure. */

@@ -17,7 +17,7 @@ import { readText } from "../files/text-file.ts";
 import { describeSystemError, isSystemError, UsageError } from "../process/usage-error.ts";
 import type { Io } from "../terminal/io.ts";
 import { printable } from "../terminal/printable.ts";
-import { readMarker } from "./earlier-output.ts";
+import { readMarker } from "./output-markers.ts";
 
 /**
  * Returns the output folder for a run: `out` if given, else `store/<scenario>/<timestamp>`. The
@@ -158,6 +158,6 @@ function extractRunFile(page: string): string {
   const [, data] = /;base64,([\w+/=\s]+)/.exec(link ?? "") ?? [];
   if (data !== undefined) return Buffer.from(data, "base64").toString();
   throw new RangeError(
-    "the page contains no run (it is incomplete, older than version 0.4.0, or not from `quorate run`)",
+    "the page contains no run (it is incomplete, too old to contain one, or not from `quorate run`)",
   );
 }

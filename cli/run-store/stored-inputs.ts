@@ -26,7 +26,7 @@ export interface StoredInputs {
   readonly codeSha256?: string;
   /** The requests of `--workload`, unless there are too many. */
   readonly log?: v.InferOutput<typeof logSchema>;
-  /** What a generator drew, for readers. A replay uses the generator of the run's release. */
+  /** What a generator drew, for readers. A replay draws again from the seed. */
   readonly drawn?: unknown;
 }
 

@@ -3,9 +3,11 @@
  * each case.
  */
 
+import { readFileSync } from "node:fs";
 import type { Trace } from "../../sim/kernel/trace/trace.ts";
 import { decodeTrace, encodeTrace } from "../../sim/kernel/trace/trace-codec.ts";
 import { countOf } from "../../sim/parts/text/number-text.ts";
+import { createCaseReader } from "./stored-cases.ts";
 
 interface TraceFileHeader {
   readonly tool: "quorate";
@@ -19,6 +21,15 @@ export function* encodeTraceFile(traces: NamedTraces): Generator<string | Uint8A
   const cases = encoded.map(({ name, bytes }) => ({ name, bytes: bytes.length }));
   yield `${JSON.stringify({ tool: "quorate", cases } satisfies TraceFileHeader)}\n`;
   for (const { bytes } of encoded) yield bytes;
+}
+
+/** @throws RangeError if the file is not a complete trace file */
+export function readTraceFile(path: string): NamedTraces {
+  const readCase = createCaseReader(path);
+  return decodeTraceFile(readFileSync(path)).map(({ name, trace }) => ({
+    name: readCase(name),
+    trace,
+  }));
 }
 
 /** @throws RangeError if the bytes are not a complete trace file */

@@ -7,7 +7,6 @@ import * as v from "valibot";
 import type { DescribedTable } from "../../scenarios/engine/described-table.ts";
 import { capacityConditions, tableSettings } from "../../scenarios/engine/table-note.ts";
 import { isObject, tryParseJson } from "../../scenarios/inputs/parsing.ts";
-import { noImpact, warnIgnored } from "../../scenarios/inputs/tables/notes.ts";
 import type { Duration } from "../../sim/kernel/time.ts";
 import { eventFilters } from "../../sim/parts/items/stream-vocabulary.ts";
 import {
@@ -121,7 +120,7 @@ const described = objectSchema({
 
 export interface UserTable {
   readonly from: string;
-  /** The values of `--parameter` that the table depends on, without secrets. 0.4.0 stored all. */
+  /** The values of `--parameter` that the table depends on, without secrets. */
   readonly parameters?: Readonly<Record<string, string>>;
   readonly described: DescribedTable;
 }
@@ -159,15 +158,4 @@ export function readParsedTable(content: string, name: string): DescribedTable |
   if (!isObject(data) || data.tool !== "quorate" || data.is !== "table") return undefined;
   return parseWithSchema(objectSchema({ tool: text, is: text, table: described }), data, name)
     .table;
-}
-
-/** Releases up to 0.3.0 stored only the sentences, and warned about those with this wording. */
-const storedWarning = /^Ignored .*(?:auto scaling|resource|module|\.tf)|legacy global table/;
-
-/** Restores the warnings of a table that an earlier release stored. */
-export function restoreWarnings({ described: table, ...source }: UserTable): UserTable {
-  const noteDetails = (table.notes ?? [])
-    .filter((sentence) => storedWarning.test(sentence))
-    .map((sentence) => warnIgnored(source.from, sentence, noImpact));
-  return { ...source, described: { noteDetails, ...table } };
 }

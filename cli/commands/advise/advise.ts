@@ -29,12 +29,11 @@ import { UsageError } from "../../process/usage-error.ts";
 import type { RunParameters } from "../../run-store/replay-command.ts";
 import { parseRunFile } from "../../run-store/run-file.ts";
 import { displayPath, type InputFile, isFolder, readInputFile } from "../../run-store/store.ts";
-import { restoreWarnings } from "../../tables/stored-table.ts";
 import type { Io } from "../../terminal/io.ts";
 import { printableJson } from "../../terminal/printable.ts";
 import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../command.ts";
-import { loadStoredScenario } from "../replay/stored-version.ts";
+import { loadStoredScenario, rejectUnrepeatable } from "../replay/stored-version.ts";
 import { toPlanOptions } from "../run/plan-options.ts";
 import { readPrices } from "../run/price-file.ts";
 import { computeAdvice } from "./advice.ts";
@@ -159,12 +158,11 @@ async function readAdviceRequest(
     return { scenario, parameters, input, notes: [] };
   }
   const parameters = parseRunFile(run.text, displayPath(io, run.file)).run;
-  const scenario = await loadStoredScenario(io, parameters, {
-    file: run.file,
-    flags: {},
-    followsPaths: !run.isReport,
-  });
-  const { workload, table } = parameters;
+  const sources = { file: run.file, flags: {}, followsPaths: !run.isReport };
+  const scenario = await rejectUnrepeatable(parameters, () =>
+    loadStoredScenario(io, parameters, sources),
+  );
+  const { workload } = parameters;
   const hasOverridingFlags =
     Object.keys(overrides).length > 0 ||
     (flags.workload ?? flags.set ?? flags.sdk ?? flags.scale ?? flags.seed) !== undefined;
@@ -172,7 +170,7 @@ async function readAdviceRequest(
     "The stored run defines the table, workload, settings and seed, so flags for them were ignored.";
   return {
     scenario,
-    parameters: { ...parameters, ...(table && { table: restoreWarnings(table) }) },
+    parameters,
     input: workload && readInput(io, workload.from, workload.scale, parameters, scenario),
     notes: hasOverridingFlags ? [ignoredFlagsNote] : [],
   };

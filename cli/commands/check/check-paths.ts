@@ -13,6 +13,7 @@ import type { EtcdFile } from "../../../properties/checks/history-files/objects/
 import { heldByReader, scratchFile } from "../../files/scratch-file.ts";
 import { UsageError } from "../../process/usage-error.ts";
 import { displayPath } from "../../run-store/store.ts";
+import { createCaseReader } from "../../run-store/stored-cases.ts";
 import type { Io } from "../../terminal/io.ts";
 import { findHistoryPaths, readAnyHistory, withErrorLocation } from "./history-file.ts";
 
@@ -49,7 +50,7 @@ export function* checkPaths(
         if (text instanceof Uint8Array) {
           yield runCheck(name, options, () => [checkDbcop(text, options)]);
         } else if (typeof text !== "string") {
-          yield runCheck(name, options, () => checkChunks(text, options));
+          yield runCheck(name, options, () => checkChunks(path, text, options));
         } else if (
           withErrorLocation(name, () => options.format ?? detectHistoryFormat(text)) === "etcd"
         ) {
@@ -72,13 +73,18 @@ export function* checkPaths(
 
 /** Checks a Quorate history of any length without loading it all into memory. */
 function checkChunks(
+  path: string,
   text: Iterable<string>,
   options: HistoryCheckOptions,
 ): ReturnType<typeof checkText> {
   if ((options.format ?? "quorate") !== "quorate") return checkText([...text].join(""), options);
   const scratch = scratchFile(heldByReader);
   try {
-    return checkQuorateHistory(text, options, scratch);
+    const readCase = createCaseReader(path);
+    return checkQuorateHistory(text, options, scratch).map((each) => ({
+      ...each,
+      case: each.case && readCase(each.case),
+    }));
   } finally {
     scratch.close();
   }

@@ -13,6 +13,7 @@ import { exitCode } from "../../process/exit-code.ts";
 import { describeSystemError, UsageError } from "../../process/usage-error.ts";
 import { replaceOutputFile } from "../../run-store/existing-files.ts";
 import { displayPath } from "../../run-store/store.ts";
+import { createCaseReader } from "../../run-store/stored-cases.ts";
 import type { Io } from "../../terminal/io.ts";
 import { printable } from "../../terminal/printable.ts";
 import { readHistoryFile, withErrorLocation } from "../check/history-file.ts";
@@ -89,7 +90,11 @@ function createExport(io: Io, path: string, flags: Flags): ExportContent {
     if (typeof text === "string" && detectHistoryFormat(text) !== "quorate") {
       throw new UsageError(`${name} is not a Quorate history: expected the folder of a run`);
     }
-    return readQuorateHistory(text, scratchFile(heldByReader));
+    const readCase = createCaseReader(file);
+    return readQuorateHistory(text, scratchFile(heldByReader)).map((each) => ({
+      ...each,
+      name: readCase(each.name),
+    }));
   });
   const { name: caseName, operations } = selectCase(cases, flags.case, readStoredLabels(file));
   const { lines, told: exportedCount, leftOut } = exportHistory(operations, format);

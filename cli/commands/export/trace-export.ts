@@ -1,11 +1,11 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { formatShivizLines } from "../../../properties/export/shiviz.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { parseTime } from "../../options/time-flag.ts";
 import { UsageError } from "../../process/usage-error.ts";
 import { displayPath } from "../../run-store/store.ts";
-import { decodeTraceFile, type NamedTraces } from "../../run-store/trace-file.ts";
+import { type NamedTraces, readTraceFile } from "../../run-store/trace-file.ts";
 import type { Io } from "../../terminal/io.ts";
 import { printable } from "../../terminal/printable.ts";
 import { type ExportContent, readStoredLabels, selectCase } from "./content.ts";
@@ -52,7 +52,7 @@ export function readTraces(io: Io, history: string): NamedTraces {
     );
   }
   try {
-    return decodeTraceFile(readFileSync(file));
+    return readTraceFile(file);
   } catch (error) {
     throw new UsageError(`${name} is corrupt: ${(error as Error).message}`);
   }

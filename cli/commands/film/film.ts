@@ -32,7 +32,7 @@ import type { Io } from "../../terminal/io.ts";
 import { printable } from "../../terminal/printable.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../command.ts";
 import { selectCase } from "../export/content.ts";
-import { loadStoredRequest, repeatExactly } from "../replay/replay-run.ts";
+import { repeatExactly } from "../replay/replay-run.ts";
 import {
   readStoredArgument,
   type StoredArgument,
@@ -113,8 +113,8 @@ function nameOtherIncident({ recording }: RunOutput, { animation }: AnimationInp
 }
 
 async function runStored(io: Io, stored: StoredArgument, { incident }: Flags) {
-  const request = await loadStoredRequest(io, stored);
-  return { scenario: request.scenario, output: repeatExactly(stored, request, incident) };
+  const { request, output } = await repeatExactly(io, stored, incident);
+  return { scenario: request.scenario, output };
 }
 
 async function runNamed(io: Io, name: string, flags: Flags) {

@@ -2,8 +2,9 @@ import { existsSync, mkdirSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
 import { countText } from "../../../sim/parts/text/number-text.ts";
+import { migrateSweepResults } from "../../migrations/sweep-results.ts";
+import { looksLikeOutput } from "../../migrations/unrecorded-output.ts";
 import { describeSystemError, UsageError } from "../../process/usage-error.ts";
-import { isEarlierOutput } from "../../run-store/earlier-output.ts";
 import { replaceOutputFile, writeNote } from "../../run-store/existing-files.ts";
 import { recordFile } from "../../run-store/output-folder.ts";
 import { displayPath } from "../../run-store/store.ts";
@@ -17,7 +18,7 @@ import {
   type OutputFlags,
 } from "../command.ts";
 import { mergeResults, type NamedResults } from "../sweep/merge-results.ts";
-import { formatResults, readResults, type SweepResults } from "../sweep/results-file.ts";
+import { formatResults, readVerbatimResults, type SweepResults } from "../sweep/results-file.ts";
 import { type Summary, summarizeSweep, sweepExitCode } from "../sweep/summary.ts";
 import { toOwner } from "../sweep/sweep-folder.ts";
 import { collectStudy, createSweepLayout } from "../sweep/sweep-study.ts";
@@ -63,16 +64,17 @@ export const mergeCommand: CommandFactory = (io, done) =>
     .action((files: readonly string[], flags: Flags) => {
       const shards = files.map((name) => ({
         name,
-        ...readResults(resolve(io.directory, name), name),
+        ...readVerbatimResults(resolve(io.directory, name), name),
       }));
-      const merged = mergeResults(shards);
+      const verbatim = mergeResults(shards);
       if (flags.out !== undefined) {
         try {
-          writeMerged(io, resolve(io.directory, flags.out), merged);
+          writeMerged(io, resolve(io.directory, flags.out), verbatim);
         } catch (error) {
           throw new UsageError(`cannot write ${flags.out}: ${describeSystemError(error)}`);
         }
       }
+      const merged = migrateSweepResults(verbatim);
       const study = collectStudy(merged.head, merged.lines);
       const summary = noteMissingRuns(summarizeSweep(merged.head, merged.lines, study), shards);
       const paint = createPaint(io.out, io, flags.color);
@@ -97,7 +99,7 @@ function writeMerged(io: Io, path: string, merged: SweepResults): void {
   // The next sweep in this folder needs the hash to tell whether the file has changed.
   recordFile(toOwner(folder, merged.head), path);
   const outdated = ["sweep.html", "runs.csv", "summary.json", "timing.json"].filter(
-    (name) => existsSync(join(folder, name)) && isEarlierOutput(join(folder, name)),
+    (name) => existsSync(join(folder, name)) && looksLikeOutput(join(folder, name)),
   );
   if (outdated.length > 0)
     writeNote(

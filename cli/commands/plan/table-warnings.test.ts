@@ -3,8 +3,9 @@ import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { listTableWarnings } from "../../../scenarios/capacity/input-warnings.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
+import { migrateRunFile } from "../../migrations/run-files.ts";
 import { readTableFrom } from "../../tables/read-table.ts";
-import { restoreWarnings } from "../../tables/stored-table.ts";
+import type { UserTable } from "../../tables/stored-table.ts";
 
 const defineTable = (body: string) => `resource "aws_dynamodb_table" "orders" {\n${body}\n}\n`;
 const settings = 'name = "orders"\nhash_key = "id"\nread_capacity = 100\nwrite_capacity = 100';
@@ -44,7 +45,7 @@ test("the name of an unknown field does not make its note a warning", (t) => {
 test("a table that was stored with only the sentences keeps its warnings", (t) => {
   const { directory } = createModule(t, invalid);
   const { noteDetails: _, ...described } = readTableFrom(directory, "main.tf");
-  t.deepEqual(listTableWarnings(restoreWarnings({ from: "main.tf", described }).described), [
-    warning,
-  ]);
+  const table: UserTable = { from: "main.tf", described };
+  const run = migrateRunFile({ version: "0.3.0", scenario: "my-table", table, cases: [] });
+  t.deepEqual(listTableWarnings(run.table.described), [warning]);
 });

@@ -2,6 +2,7 @@ import { historyLines } from "../../../properties/export/history-lines.ts";
 import { isObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
 import { splitIntoLines } from "../../../sim/parts/text/lines.ts";
 import { readTextChunks } from "../../files/text-file.ts";
+import { createCaseReader } from "../../run-store/stored-cases.ts";
 import type { CasePair } from "./case-pairs.ts";
 import { compareFile, type FileComparison } from "./file-comparison.ts";
 
@@ -36,8 +37,7 @@ export const compareHistories = (path: string, pairs: readonly CasePair[]): File
   compareFile(path, () => {
     const rerun = listRerunEntries(pairs);
     let next = rerun.next().value;
-    // Releases up to 0.4.0 wrote the events of one microsecond in another order, so these are
-    // matched by request. The fingerprint covers their order.
+    // The events of one microsecond are matched by request. The fingerprint covers their order.
     const simultaneous = new Map<string, HistoryEntry>();
     for (const recorded of readEntries(path)) {
       const first = simultaneous.size === 0 ? next : undefined;
@@ -62,13 +62,15 @@ const identifyEvent = ({ request, type }: HistoryEntry): string =>
   `${request} ${type === "invoke"}`;
 
 function* readEntries(path: string): Generator<HistoryEntry> {
+  const readCase = createCaseReader(path);
   let lineNumber = 0;
   for (const lines of splitIntoLines(readTextChunks(path))) {
     for (const line of lines) {
       lineNumber += 1;
       if (line.trim() === "") continue;
       const entry = tryParseJson(line);
-      if (isObject(entry) && typeof entry.time === "number") yield entry;
+      if (isObject(entry) && typeof entry.time === "number")
+        yield { ...entry, case: readCase(String(entry.case)) };
       else throw new RangeError(`line ${lineNumber} is not a history entry`);
     }
   }

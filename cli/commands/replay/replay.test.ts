@@ -121,12 +121,13 @@ test("an edited event count is detected", async (t) => {
 test("a run from another version replays, with a note about the version", async (t) => {
   const made = recordedRun(t);
   edit(made, (text) => text.replace(/"version": "[^"]+"/, '"version": "0.0.1"'));
-  const { code, out } = await made.type("replay", "run");
+  const { code, out, err } = await made.type("replay", "run");
   t.is(code, 0);
   t.regex(
-    out,
-    /note +the run was recorded by quorate 0\.0\.1[^;]*;\s+this\s+is\s+quorate\s+\d+\.\d+\.\d+/,
+    err,
+    /^quorate: note: quorate 0\.0\.1.* wrote this file; quorate \d+\.\d+\.\d+ runs it .*\n$/,
   );
+  t.notRegex(out, /0\.0\.1/);
 });
 
 test("without the recorded trace, a difference is detected but not located", async (t) => {

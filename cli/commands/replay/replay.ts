@@ -2,7 +2,6 @@ import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { linkEventFiles } from "../../../reports/panels/banner.ts";
 import type { Field } from "../../../reports/summary/layout.ts";
-import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { tryReadFile } from "../../files/folders.ts";
 import { type ExitCode, exitCode } from "../../process/exit-code.ts";
 import { UsageError } from "../../process/usage-error.ts";
@@ -24,13 +23,6 @@ import {
 } from "../command.ts";
 import { isScenarioFile, parseScenarioFile } from "../shrink/read-scenario-file.ts";
 import {
-  describeFileTimeline,
-  describeUnrepeatedScenario,
-  replayScenario,
-} from "../shrink/replay-scenario.ts";
-import type { ScenarioFile } from "../shrink/scenario-file.ts";
-import { formatShrunkScenario } from "../shrink/shrink-failure.ts";
-import {
   compareWithRecording,
   describeStoredCopies,
   describeUnrepeatedRun,
@@ -39,9 +31,10 @@ import {
   type Rerun,
   runAgain,
 } from "./replay-run.ts";
-import type { RunSources, SourceFlags } from "./run-sources.ts";
+import { formatOutcomeLine, formatTimeline, rerunShrunk } from "./replay-shrunk.ts";
+import type { SourceFlags } from "./run-sources.ts";
 import { type StoredArgument, scenarioOption } from "./stored-argument.ts";
-import { explainUnrepeatable, loadStoredScenario } from "./stored-version.ts";
+import { explainUnrepeatable, withVersionAdvice } from "./stored-version.ts";
 
 interface Flags extends OutputFlags, SourceFlags {
   readonly writeFiles?: true;
@@ -89,7 +82,7 @@ export const replayCommand: CommandFactory = (io, done) =>
         throw new UsageError('the run file is corrupt: "cases" is empty');
       if (flags.writeFiles) checkFolder(io, dirname(file));
       const { outcome, rerun } = await replayRun(io, stored);
-      if (flags.writeFiles && rerun && outcome.identical) writeMissingFiles(io, file, rerun);
+      if (flags.writeFiles && rerun) writeMissingFiles(io, file, rerun);
       else if (flags.writeFiles) io.err.write("no files were written, because the run differs\n");
       io.out.write(
         flags.json ? `${printableJson(outcome, 2)}\n` : renderOutcome(io, flags, stored, outcome),
@@ -97,6 +90,7 @@ export const replayCommand: CommandFactory = (io, done) =>
       done(outcome.identical ? exitCode.holds : exitCode.broken);
     });
 
+/** Returns the rerun only if it is identical. */
 async function replayRun(
   io: Io,
   stored: StoredArgument,
@@ -104,7 +98,9 @@ async function replayRun(
   const { file, run, edited } = stored;
   try {
     const rerun = runAgain(await loadStoredRequest(io, stored));
-    return { rerun, outcome: compareWithRecording(stored, rerun) };
+    const outcome = compareWithRecording(stored, rerun);
+    if (outcome.identical) return { rerun, outcome };
+    return { outcome: { ...outcome, sentence: withVersionAdvice(run, outcome.sentence) } };
   } catch (error) {
     if (edited) throw error;
     return { outcome: describeUnrepeatedRun(file, run, explainUnrepeatable(run, error)) };
@@ -146,39 +142,18 @@ async function replayShrunk(
     );
   }
   const shrunk = parseScenarioFile(text, displayPath(io, file));
-  const { outcome, scenario } = await rerunShrunk(io, shrunk, {
-    file,
-    flags,
-    followsPaths: !isReport,
-  });
-  const { reproduced, sentence } = outcome;
+  const rerun = await rerunShrunk(io, shrunk, { file, flags, followsPaths: !isReport });
+  const { outcome } = rerun;
   if (flags.json) io.out.write(`${printableJson(outcome, 2)}\n`);
   else {
-    const paint = createPaint(io.out, io, flags.color);
-    const outcomeLabel = paint.bold(
-      reproduced ? "reproduced" : scenario ? "not reproduced" : "not repeated",
-    );
-    const outcomeLine = `${paint.verdict[reproduced ? "holds" : "broken"](outcomeLabel)} — ${printable(sentence)}\n`;
     if (!flags.quiet) {
       for (const note of describeStoredCopies(shrunk, flags))
         io.err.write(`quorate: note: ${note}\n`);
-      const timeline = scenario && describeFileTimeline(scenario, shrunk);
-      io.out.write(formatShrunkScenario({ ...shrunk, ...(timeline && { timeline }) }));
+      io.out.write(formatTimeline(shrunk, rerun));
     }
-    io.out.write(outcomeLine);
+    io.out.write(formatOutcomeLine(outcome, createPaint(io.out, io, flags.color)));
   }
-  return reproduced ? exitCode.holds : exitCode.broken;
-}
-
-/** A shrunk file is meant to be edited, so an invalid request, fault or check in it stays an error. */
-async function rerunShrunk(io: Io, shrunk: ScenarioFile, sources: RunSources) {
-  let scenario: Scenario;
-  try {
-    scenario = await loadStoredScenario(io, shrunk, sources);
-  } catch (error) {
-    return { outcome: describeUnrepeatedScenario(shrunk, explainUnrepeatable(shrunk, error)) };
-  }
-  return { scenario, outcome: replayScenario(scenario, shrunk) };
+  return outcome.reproduced ? exitCode.holds : exitCode.broken;
 }
 
 function listRecordedResult({ recordedResult }: ReplayOutcome): readonly Field[] {

@@ -1,22 +1,16 @@
-/** Replays files that the two releases of version 0.1.0 wrote. */
+/** Replays files that version 0.1.0 wrote, whose fingerprints hash private state. */
 
 import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import test, { type ExecutionContext } from "ava";
 import { createTestCli, type TestCli } from "../../commands.test-helper.ts";
-import {
-  formatRunFile,
-  parseRunFile,
-  type RunFile,
-  type StoredCase,
-} from "../../run-store/run-file.ts";
+import { formatRunFile, type RunFile, type StoredCase } from "../../run-store/run-file.ts";
 import type { ReplayOutcome } from "./replay-run.ts";
 
 const released = (name: string): string =>
   fileURLToPath(new URL(`../../test/released/${name}`, import.meta.url));
-const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
-const bothVersions = /recorded by quorate 0\.1\.0.* and replayed by quorate \d+\.\d+\.\d+/;
+const bothVersions = /Use version 0\.1\.0 to repeat the run: a different result in \d+\.\d+\.\d+ /;
 const otherHash = "0123456789abcdef";
 
 async function replay({ type }: TestCli, path = "."): Promise<ReplayOutcome & { code: number }> {
@@ -35,7 +29,7 @@ function rewriteRun(
   caseChanges: Partial<StoredCase> = {},
 ): void {
   editFile(made, "config.json", (text) => {
-    const { run } = parseRunFile(text, "config.json");
+    const { checksum: _, ...run } = JSON.parse(text);
     const cases = [{ ...run.cases[0]!, fingerprint: otherHash, ...caseChanges }];
     return formatRunFile({ ...run, fingerprint: otherHash, cases, ...changes });
   });
@@ -50,18 +44,14 @@ function copyOldRun(t: ExecutionContext, ...missing: readonly string[]): TestCli
   return made;
 }
 
-test("a run of either release is identical by its trace and history", async (t) => {
-  for (const outcome of [
-    await replay(createTestCli(t), released("run")),
-    await replay(createTestCli(t).with({ scenarios }), released("run-a6730c8")),
-  ]) {
-    t.like(outcome, { code: 0, identical: true, versions: { recorded: "0.1.0" } });
-    t.deepEqual(outcome.compared.slice(-2), ["trace", "history"]);
-  }
+test("an old run is identical by its trace and history", async (t) => {
+  const outcome = await replay(createTestCli(t), released("run"));
+  t.like(outcome, { code: 0, identical: true, versions: { recorded: "0.1.0" } });
+  t.deepEqual(outcome.compared.slice(-2), ["trace", "history"]);
 });
 
-test("a released config.json alone is identical although private fields have changed [slow]", async (t) => {
-  const outcome = await replay(createTestCli(t).with({ scenarios }), released("index-lag.json"));
+test("an old config.json alone is identical although private fields have changed", async (t) => {
+  const outcome = await replay(createTestCli(t), released("config.json"));
   t.like(outcome, { code: 0, identical: true });
   t.deepEqual(outcome.compared, ["event-counts"]);
 });
@@ -168,7 +158,7 @@ test("an old shrunk scenario is compared by its event count and the time of its 
   for (const changes of [{ events: 1 }, { breaks: { ...file.breaks, at: 1 } }]) {
     const outcome = await replayChanged(changes);
     t.like(outcome, { code: 0, identical: false });
-    t.regex(outcome.sentence, bothVersions);
+    t.regex(outcome.sentence, /fails again, but /);
   }
 });
 
@@ -179,9 +169,4 @@ test("merge rejects shards of different versions and names both", async (t) => {
   const { code, err } = await made.type("merge", released("one.jsonl"), "new.jsonl");
   t.is(code, 254);
   t.regex(err, /new\.jsonl was written by quorate 0\.2\.0 .*one\.jsonl by quorate 0\.1\.0/);
-});
-
-test("a run of 0.2.0 whose clients were still retrying ends as it did then [slow]", async (t) => {
-  const cli = createTestCli(t).with({ scenarios });
-  t.like(await replay(cli, released("throttled-table-0.2.0.json")), { code: 0, identical: true });
 });

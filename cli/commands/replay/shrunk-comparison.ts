@@ -1,6 +1,5 @@
 import type { RunOutput } from "../../../scenarios/engine/run.ts";
 import type { ScenarioFile } from "../shrink/scenario-file.ts";
-import { hasStateFingerprint } from "./stored-version.ts";
 
 export interface ShrunkComparison {
   readonly isSame: boolean;
@@ -19,16 +18,16 @@ export function compareShrunkRun(
   { recording, fingerprints }: RunOutput,
   failedAt: number | undefined,
 ): ShrunkComparison {
-  const { combined: currentFingerprint, states: version010Fingerprint } = fingerprints[0]!;
+  const { combined, states } = fingerprints[0]!;
   const { events } = recording.result;
-  if (file.fingerprint === currentFingerprint || file.fingerprint === version010Fingerprint) {
+  if (file.fingerprint === combined || file.fingerprint === states) {
     return { isSame: true, compared: ["fingerprint"], phrase: "with the same events" };
   }
   if (events !== file.events) {
     const phrase = `but with different events (${file.events} recorded, now ${events})`;
     return { isSame: false, compared: ["event-counts"], phrase };
   }
-  if (!hasStateFingerprint(file)) {
+  if (!file.hasStateFingerprint) {
     const phrase = "but with different events or values";
     return { isSame: false, compared: ["event-counts", "fingerprint"], phrase };
   }

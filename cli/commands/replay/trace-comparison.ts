@@ -1,6 +1,5 @@
-import { readFileSync } from "node:fs";
 import type { Trace, TraceKind, TraceRecord } from "../../../sim/kernel/trace/trace.ts";
-import { decodeTraceFile } from "../../run-store/trace-file.ts";
+import { readTraceFile } from "../../run-store/trace-file.ts";
 import type { CasePair } from "./case-pairs.ts";
 import { describeDivergence, findDivergence, type TraceDivergence } from "./difference.ts";
 import { compareFile, type FileComparison } from "./file-comparison.ts";
@@ -11,7 +10,7 @@ export const compareTraces = (
   isOtherVersion: boolean,
 ): FileComparison =>
   compareFile(path, () => {
-    const traces = decodeTraceFile(readFileSync(path));
+    const traces = readTraceFile(path);
     const renamed = new Map<string, string>();
     for (const [index, { stored, trace }] of pairs.entries()) {
       const before = traces[index];

@@ -12,7 +12,9 @@ import {
   text,
   texts,
 } from "../../files/file-schemas.ts";
+import { migrateShrunkFile } from "../../migrations/run-files.ts";
 import { UsageError } from "../../process/usage-error.ts";
+import { readVersion } from "../../process/version.ts";
 import { storedInputsSchema } from "../../run-store/stored-inputs.ts";
 import { userTableSchema } from "../../tables/stored-table.ts";
 import type { FaultLine, ScenarioFile } from "./scenario-file.ts";
@@ -27,6 +29,7 @@ type JsonObject = Readonly<Record<string, unknown>>;
 const maxDuration = 31 * 86_400_000_000;
 
 const scenarioFileSchema = looseObjectSchema({
+  version: v.optional(text, () => readVersion().number),
   scenario: text,
   case: text,
   seed: count,
@@ -36,6 +39,7 @@ const scenarioFileSchema = looseObjectSchema({
   load: v.exactOptional(texts),
   breaks: looseObjectSchema({ property: text, label: v.exactOptional(text), reason: text }),
   fingerprint: text,
+  timeline: v.exactOptional(listOf(text)),
   shrunkFrom: looseObjectSchema({
     operations: count,
     faults: count,
@@ -78,7 +82,7 @@ export function parseScenarioFile(content: string, name: string): ScenarioFile {
   validateDraws(file, name);
   // An edited file may list requests out of order.
   const operations = [...file.operations].sort((one, other) => one.at - other.at);
-  return { ...file, operations };
+  return migrateShrunkFile({ ...file, operations });
 }
 
 /** Also accepts a bare fault in the format of docs/faults.md, without the descriptive wrapper. */

@@ -34,6 +34,8 @@ export interface ScenarioFile {
   /** Distinguishes this file from a run file. */
   readonly is: "scenario";
   readonly version: string;
+  /** The commit of that version, if it is a known one. It is not stored. */
+  readonly commit?: string;
   /** The scenario that provides the system and the network. */
   readonly scenario: string;
   readonly case: string;
@@ -51,9 +53,11 @@ export interface ScenarioFile {
     readonly reason: string;
   };
   readonly fingerprint: string;
+  /** See `RunFile`. */
+  readonly hasStateFingerprint?: true;
   readonly events: number;
   readonly shrunkFrom: RunSize;
-  /** What happens in the run, for readers. `replay` ignores it and derives it again. */
+  /** What happens in the run, for readers. `replay` derives it again, if it can. */
   readonly timeline?: readonly string[];
   /** The client requests. `says` is a human-readable description. */
   readonly operations: readonly (ScriptOperation & { readonly says: string })[];

@@ -21,7 +21,7 @@ import { type ExitCode, exitCode } from "../../process/exit-code.ts";
 import { watchInterruption } from "../../process/interruption.ts";
 import { OwnCrash } from "../../process/own-crash.ts";
 import { UsageError } from "../../process/usage-error.ts";
-import { readVersion } from "../../process/version.ts";
+import { readVersionFields, type StoredVersion } from "../../process/version.ts";
 import { recordOwnCode } from "../../run-store/own-code.ts";
 import { displayPath } from "../../run-store/store.ts";
 import type { Io } from "../../terminal/io.ts";
@@ -36,6 +36,11 @@ import {
 import { listCaseNames } from "../export/content.ts";
 import { locateScenario } from "../replay/run-sources.ts";
 import { readStoredArgument, scenarioOption } from "../replay/stored-argument.ts";
+import {
+  noteOtherVersion,
+  rejectUnrepeatable,
+  withVersionAdvice,
+} from "../replay/stored-version.ts";
 import { formatUnitReplay } from "../sweep/failure-groups.ts";
 import { runUnit, type WorkerTask } from "../sweep/run-unit.ts";
 import type { Failure, SeedLine } from "../sweep/seed-line.ts";
@@ -110,7 +115,7 @@ const examples = formatExamples(
   },
 );
 
-type Task = Omit<WorkerTask, "scenarios">;
+type Task = Omit<WorkerTask, "scenarios"> & { readonly origin?: StoredVersion };
 
 async function readTask(io: Io, name: string, flags: Flags, command: Command): Promise<Task> {
   const allowed = ["case", "property", "out", "json", "quiet", "color"];
@@ -127,20 +132,22 @@ async function readTask(io: Io, name: string, flags: Flags, command: Command): P
   const { run } = stored;
   if (run.workload !== undefined)
     throw new UsageError(`cannot shrink ${name}: shrink does not support a run with --workload`);
-  if (run.version !== readVersion().number) {
-    io.err.write(
-      `quorate: note: version ${printable(run.version)} recorded this run; shrink runs its inputs with this version, so the events can differ\n`,
-    );
-  }
-  return { ...locateScenario(io, run, stored), seed: run.seed, sharedOptions: run };
+  noteOtherVersion(io, run);
+  return { ...locateScenario(io, run, stored), seed: run.seed, sharedOptions: run, origin: run };
 }
 
-async function shrinkRun(io: Io, unit: Task, flags: Flags): Promise<ExitCode> {
+async function shrinkRun(
+  io: Io,
+  { origin = readVersionFields(), ...unit }: Task,
+  flags: Flags,
+): Promise<ExitCode> {
   const { scenario: name, sharedOptions: options, directory, inputs } = unit;
-  const scenario = await findScenario({ ...io, directory }, name, { ...options, ...inputs });
-  const configured = applyScenarioOptions(scenario, options);
-  // A stored run can have faults that start after its workload.
-  validateRun(configured, { ...options, schedule: undefined });
+  const scenario = await rejectUnrepeatable(origin, async () => {
+    const found = await findScenario({ ...io, directory }, name, { ...options, ...inputs });
+    // A stored run can have faults that start after its workload.
+    validateRun(applyScenarioOptions(found, options), { ...options, schedule: undefined });
+    return found;
+  });
   const resolveOutputPath = (file: string): string =>
     resolve(io.directory, flags.out ?? join("store", "shrunk", file));
   checkScenarioPath(io, resolveOutputPath("x.json"));
@@ -156,7 +163,7 @@ async function shrinkRun(io: Io, unit: Task, flags: Flags): Promise<ExitCode> {
     }).find((each) => listCaseNames(each, scenario.lead).includes(flags.case!));
   const failures = selectFailures(seedResult, labeled ? { ...flags, case: labeled.name } : flags);
   const paint = createPaint(io.out, io, flags.color);
-  if (failures.length === 0) return reportNothingToShrink(io, seedResult, flags, paint);
+  if (failures.length === 0) return reportNothingToShrink(io, origin, seedResult, flags, paint);
   const signal = watchInterruption(io);
   const file = await shrinkFirstPossible(io, unit, failures, signal);
   if (file === undefined) {
@@ -230,6 +237,7 @@ async function shrinkFirstPossible(
 
 function reportNothingToShrink(
   io: Io,
+  origin: StoredVersion,
   { broken, verdict, evidence }: SeedLine,
   flags: Flags,
   paint: Paint,
@@ -243,8 +251,8 @@ function reportNothingToShrink(
       `no failure on this seed matches "${filter}"; the failing checks are ${failingChecks}`,
     );
   }
-  const sentence = `no check fails on this seed, so there is nothing to shrink.${printable(describeUnchecked(evidence?.unchecked))}`;
-  io.out.write(renderVerdict(verdict, sentence, paint));
+  const sentence = `no check fails on this seed, so there is nothing to shrink.${describeUnchecked(evidence?.unchecked)}`;
+  io.out.write(renderVerdict(verdict, printable(withVersionAdvice(origin, sentence)), paint));
   return exitCode[verdict];
 }
 

@@ -49,10 +49,7 @@ export const storedCommand: CommandFactory = (io, done) =>
       done(exitCode.holds);
     });
 
-/**
- * Writes the page of each sweep, including sweeps from earlier versions. Returns the reason for
- * each failure.
- */
+/** Writes the page of each sweep. Returns the reason for each failure. */
 function writeSweepPages(io: Io, folder: string): readonly string[] {
   const reasons: string[] = [];
   for (const each of [...walkFolders(folder)].filter(isSweepFolder)) {

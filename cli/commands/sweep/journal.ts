@@ -14,28 +14,29 @@ import {
 } from "node:fs";
 import type { Verdict } from "../../../properties/results/verdict.ts";
 import { isObject, type JsonObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
+import { withReleaseCommit } from "../../migrations/releases.ts";
 import { UsageError } from "../../process/usage-error.ts";
+import type { StoredVersion } from "../../process/version.ts";
 import { parseLine, type SeedLine } from "./seed-line.ts";
 
 /**
- * Releases differ in their checks as well as their models, and an adapter restores only the models.
- * A run of another release could therefore be a false pass, so it is repeated and compared.
+ * Versions differ in their checks and models. A run of another version could therefore be a false
+ * pass, so it is repeated and compared.
  */
-export interface ReleaseProgress {
-  readonly version: string;
+export interface VersionProgress extends StoredVersion {
   /** The verdict of each finished run, by `identifyRun`. */
   readonly verdicts: ReadonlyMap<string, Verdict>;
 }
 
-/** A variant's position is left out, because releases can plan different cells. */
+/** A variant's position is left out, because versions can plan different cells. */
 export const identifyRun = ({ scenario, seed, variant }: SeedLine): string =>
   JSON.stringify([scenario, seed, variant?.values, variant?.baseline]);
 
 export interface Journal {
   /** The runs that an earlier sweep of the same plan completed. */
   readonly earlierRuns: readonly SeedLine[];
-  /** The progress of the same command under another release. */
-  readonly otherRelease?: ReleaseProgress | undefined;
+  /** The progress of the same command under another version. */
+  readonly otherVersion?: VersionProgress | undefined;
   append(line: SeedLine): void;
   close(): void;
   /** Closes and deletes the journal, once the results file contains all of its lines. */
@@ -67,7 +68,7 @@ export function openJournal(path: string, header: string): Journal {
   };
   return {
     earlierRuns,
-    otherRelease: readReleaseProgress(texts, header, path),
+    otherVersion: readVersionProgress(texts, header, path),
     append(line) {
       writeAll(file, Buffer.from(`${JSON.stringify(line)}\n`));
       unsynced = (unsynced + 1) % linesPerSync;
@@ -99,19 +100,19 @@ interface JournalContents {
   readonly bytes: number;
 }
 
-/** The fields of a header that come from the command line, and not from the release. */
+/** The fields of a header that come from the command line, and not from the version. */
 const commandFields = ["scenarios", "seeds", "manner", "vary", "baseline", "shard", "compared"];
 
-function readReleaseProgress(
+function readVersionProgress(
   texts: readonly string[],
   header: string,
   path: string,
-): ReleaseProgress | undefined {
+): VersionProgress | undefined {
   const [earlier, current] = [texts[0] ?? "", header].map(tryParseJson);
   if (!isObject(earlier) || !isObject(current)) return undefined;
-  const { version } = earlier;
+  const { version, commit } = earlier;
   if (typeof version !== "string" || version === current.version) return undefined;
-  // Releases parse and mask a table differently, so only its path is compared.
+  // Versions parse and mask a table differently, so only its path is compared.
   const format = (head: JsonObject) =>
     JSON.stringify([Boolean(head.matrix), commandFields.map((name) => head[name])], (key, value) =>
       key === "table" && isObject(value) ? value.from : value,
@@ -119,7 +120,8 @@ function readReleaseProgress(
   if (format(earlier) !== format(current)) return undefined;
   const { earlierRuns } = readRuns(texts, path);
   const verdicts = new Map(earlierRuns.map((line) => [identifyRun(line), line.verdict]));
-  return verdicts.size > 0 ? { version, verdicts } : undefined;
+  if (verdicts.size === 0) return undefined;
+  return withReleaseCommit({ version, ...(typeof commit === "string" && { commit }), verdicts });
 }
 
 function readRuns(texts: readonly string[], path: string): JournalContents {

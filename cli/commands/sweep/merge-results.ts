@@ -1,5 +1,5 @@
 import { UsageError } from "../../process/usage-error.ts";
-import { formatStoredVersion } from "../replay/stored-version.ts";
+import { formatStoredVersion } from "../../process/version.ts";
 import { keepNewFeatures } from "./finished-runs.ts";
 import { countPlannedRuns, type SweepPlan, unitName } from "./plan.ts";
 import {

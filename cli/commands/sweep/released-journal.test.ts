@@ -18,7 +18,10 @@ test("a sweep that 0.5.0 left ends with the results of this version alone [slow]
   const { type, read, path } = createFolder(t);
   const { code, err } = await type(`${line} --out o`);
   t.is(code, 0);
-  t.regex(err, /^quorate: note: continuing a sweep of version 0\.5\.0;.* its 1 finished run\n$/);
+  t.regex(
+    err,
+    /^quorate: note: continuing a sweep of quorate 0\.5\.0 \(commit 6536e9f0\w*\);.* its 1 finished run\n$/,
+  );
   await type(`${line} --out fresh`);
   t.is(read("o/results.jsonl"), read("fresh/results.jsonl"));
   t.false(existsSync(path("o/journal.jsonl")));

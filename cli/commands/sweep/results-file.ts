@@ -16,6 +16,7 @@ import {
   text,
 } from "../../files/file-schemas.ts";
 import { readTextChunks } from "../../files/text-file.ts";
+import { migrateSweepHeader, migrateSweepResults } from "../../migrations/sweep-results.ts";
 import { describeSystemError, UsageError } from "../../process/usage-error.ts";
 import { readVersionFields } from "../../process/version.ts";
 import { runOptionSchemas } from "../../run-store/run-file.ts";
@@ -29,9 +30,9 @@ export interface ResultsHeader extends SweepPlan {
   readonly is: "sweep";
   readonly version: string;
   readonly commit?: string;
-  /** The question of the only scenario. Absent up to 0.4.0. */
+  /** The question of the only scenario. */
   readonly question?: string;
-  /** The hash of each YAML or JSON file, by name. Absent if the sweep has none, and up to 0.4.0. */
+  /** The hash of each YAML or JSON file, by name. Absent if the sweep has none. */
   readonly descriptions?: Readonly<Record<string, string>>;
 }
 
@@ -78,9 +79,13 @@ export function compare<T extends string | number>(one: T, other: T): number {
 }
 
 /** @throws UsageError if the file is invalid or is not a sweep's results */
-export function readResults(path: string, name: string): SweepResults {
+export const readResults = (path: string, name: string): SweepResults =>
+  migrateSweepResults(readVerbatimResults(path, name));
+
+/** Like `readResults`, for copying: the names stay those of the version in the header. */
+export function readVerbatimResults(path: string, name: string): SweepResults {
   const texts = readLines(path, name);
-  const head = parseResultsHeader(texts.next().value ?? "", name);
+  const head = parseVerbatimHeader(texts.next().value ?? "", name);
   // Skip blank lines. Editors may add them or remove the final newline.
   const lines = Array.from(texts, (text, index) =>
     text.trim() === "" ? [] : [parseLine(text, `${name}, line ${index + 2},`)],
@@ -125,7 +130,10 @@ const headerSchema = looseObjectSchema({
 });
 
 /** @throws UsageError if the line is not the header of a sweep's results */
-export function parseResultsHeader(headerLine: string, name: string): ResultsHeader {
+export const parseResultsHeader = (headerLine: string, name: string): ResultsHeader =>
+  migrateSweepHeader(parseVerbatimHeader(headerLine, name));
+
+function parseVerbatimHeader(headerLine: string, name: string): ResultsHeader {
   const head = tryParseJson(headerLine);
   if (!isObject(head) || head.tool !== "quorate" || head.is !== "sweep") {
     throw new UsageError(`${name} is not a sweep results file: expected a results.jsonl`);

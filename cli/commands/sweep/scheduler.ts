@@ -1,10 +1,11 @@
 import { createCoverageGuide } from "../../../scenarios/engine/guided-search/guide.ts";
 import { countOf, countText, plainText } from "../../../sim/parts/text/number-text.ts";
+import { formatStoredVersion } from "../../process/version.ts";
 import type { Io } from "../../terminal/io.ts";
 import { printable } from "../../terminal/printable.ts";
 import { formatTimeLeft } from "../../terminal/progress-text.ts";
 import { type FinishedRuns, trackFinishedRuns } from "./finished-runs.ts";
-import { identifyRun, type Journal, type ReleaseProgress } from "./journal.ts";
+import { identifyRun, type Journal, type VersionProgress } from "./journal.ts";
 import { isBefore, listPlanUnits, type SweepUnit, type UnitList } from "./plan.ts";
 import type { RunOrder } from "./run-unit.ts";
 import { compactLine, type SeedLine } from "./seed-line.ts";
@@ -42,10 +43,10 @@ export async function scheduleRuns(
   const { plan, budget = Number.POSITIVE_INFINITY, flags } = request;
   const units = listPlanUnits(plan);
   const earlierRuns = journal?.earlierRuns ?? [];
-  const otherRelease = journal?.otherRelease;
-  if (otherRelease) {
+  const otherVersion = journal?.otherVersion;
+  if (otherVersion) {
     io.err.write(
-      `quorate: note: continuing a sweep of version ${printable(otherRelease.version)}; the models and checks have changed, so this version repeats its ${countOf(otherRelease.verdicts.size, "finished run")}\n`,
+      `quorate: note: continuing a sweep of ${printable(formatStoredVersion(otherVersion))}; the models and checks have changed, so this version repeats its ${countOf(otherVersion.verdicts.size, "finished run")}\n`,
     );
   }
   const finished = trackFinishedRuns(units, earlierRuns);
@@ -113,12 +114,12 @@ export async function scheduleRuns(
     const line = finished.at(at);
     if (line !== undefined) lines.push(line);
   }
-  if (otherRelease) io.err.write(formatChangedVerdicts(otherRelease, lines));
+  if (otherVersion) io.err.write(formatChangedVerdicts(otherVersion, lines));
   return { newRunCount, lines, isComplete: lines.length === needed };
 }
 
 function formatChangedVerdicts(
-  { version, verdicts }: ReleaseProgress,
+  { version, verdicts }: VersionProgress,
   lines: readonly SeedLine[],
 ): string {
   const getEarlier = (line: SeedLine) => verdicts.get(identifyRun(line)) ?? line.verdict;

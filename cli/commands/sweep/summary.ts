@@ -10,7 +10,6 @@ import type { Verdict } from "../../../properties/results/verdict.ts";
 import { decideSearch, type SearchVerdict } from "../../../scenarios/engine/search-verdict.ts";
 import { groupBy } from "../../../sim/parts/collections/group-by.ts";
 import { countOf, countText } from "../../../sim/parts/text/number-text.ts";
-import { upgradeCellRun } from "../../migrations/matrix-runs.ts";
 import { type ExitCode, exitCode } from "../../process/exit-code.ts";
 import { estimateFailureRate, type FailureRateInterval } from "../../terminal/failure-rate.ts";
 import { type Coverage, computeCoverage } from "./coverage.ts";
@@ -43,7 +42,7 @@ export interface Summary extends Partial<Pick<Study, "outcome" | "points">> {
   /** The 95% confidence interval for the fraction of all seeds on which a check fails. */
   readonly failureShare: FailureRateInterval;
   readonly events: number;
-  /** What the runs tested. Absent if no run recorded it, as in results from version 0.1.0. */
+  /** What the runs tested. Absent if no run recorded it. */
   readonly evidence?: SearchEvidence;
   readonly scenarios: readonly ScenarioCount[];
   /** Failures grouped by kind, with the shortest first. */
@@ -88,12 +87,7 @@ function summarizeCells(plan: SweepPlan, lines: readonly SeedLine[]): Partial<Su
     .map(({ variant, seed, verdict, crash, reason = crash, ...line }) => {
       const { impact, fingerprint, facts, label, tone, scorecard, cap } = line;
       const results = { verdict, reason, impact, fingerprint, facts, label, tone, scorecard, cap };
-      return upgradeCellRun({
-        cell: cells[variant!.index]!,
-        seed,
-        evidence: line.evidence,
-        ...results,
-      });
+      return { cell: cells[variant!.index]!, seed, evidence: line.evidence, ...results };
     });
   const matrix = summarizeMatrix(
     { ...plan.matrix, failureRates: plan.shard ? undefined : failureRates },

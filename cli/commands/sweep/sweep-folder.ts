@@ -12,7 +12,6 @@ import { isLockFile } from "../../files/folder-lock.ts";
 import { listSubfolders, readQuorateJson, relativeUrl, tryReadFile } from "../../files/folders.ts";
 import { clearLeftovers } from "../../files/temp-paths.ts";
 import { UsageError } from "../../process/usage-error.ts";
-import { readSweepHeader } from "../../run-store/earlier-output.ts";
 import { describeObstacle, writeNote } from "../../run-store/existing-files.ts";
 import {
   type OutputFile,
@@ -20,6 +19,7 @@ import {
   reserveFolder,
   writeOutput,
 } from "../../run-store/output-folder.ts";
+import { readSweepHeader } from "../../run-store/output-markers.ts";
 import type { OutputOwner } from "../../run-store/output-record.ts";
 import {
   checkFolder,
@@ -111,7 +111,7 @@ export async function openSweepFolder(
       inputs: inputPaths,
       journal: {
         earlierRuns: journal.earlierRuns,
-        otherRelease: journal.otherRelease,
+        otherVersion: journal.otherVersion,
         append: (line) => withFolderWriteError(io, path, () => journal.append(line)),
         close: () => withFolderWriteError(io, path, () => journal.close()),
         discard: () => withFolderWriteError(io, path, () => journal.discard()),
@@ -255,7 +255,7 @@ function createPage(
   return { name: fileNames.page, contents: [page] };
 }
 
-/** Earlier versions wrote no `runs.csv`, so their folders may have a user's file of that name. */
+/** A user's own file of this name is kept, and does not stop the sweep. */
 function createRunsFile(io: Io, folder: string, study: Study): readonly OutputFile[] {
   const file = join(folder, fileNames.runs);
   const problem = describeObstacle(io, file, "a study");

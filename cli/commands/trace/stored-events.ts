@@ -8,6 +8,7 @@ import { splitIntoLines } from "../../../sim/parts/text/lines.ts";
 import { readTextChunks } from "../../files/text-file.ts";
 import { UsageError } from "../../process/usage-error.ts";
 import { isFromAnotherRun } from "../../run-store/run-folder.ts";
+import { createCaseReader } from "../../run-store/stored-cases.ts";
 import type { Io } from "../../terminal/io.ts";
 import { selectCase } from "../export/content.ts";
 import { readTraces } from "../export/trace-export.ts";
@@ -23,6 +24,7 @@ export const findEventFile = (runFile: string): string | undefined =>
 export function* readStoredEvents(io: Io, file: string, caseName: string): Generator<TraceRecord> {
   if (file.endsWith(".bin"))
     return yield* selectCase(readTraces(io, file), caseName).trace.records();
+  const readCase = createCaseReader(file);
   for (const lines of splitIntoLines(readTextChunks(file))) {
     for (const line of lines.filter((each) => each.trim() !== "")) {
       const entry = tryParseJson(line);
@@ -30,7 +32,8 @@ export function* readStoredEvents(io: Io, file: string, caseName: string): Gener
         throw new UsageError(`trace.jsonl is corrupt at "${line.slice(0, 60)}"`);
       if (Number(entry.leftOut) > 0)
         io.err.write(`quorate: note: trace.jsonl omits ${Number(entry.leftOut)} records\n`);
-      if (entry.case === caseName) yield { ...entry, peer: entry.from } as unknown as TraceRecord;
+      if (readCase(String(entry.case)) === caseName)
+        yield { ...entry, peer: entry.from } as unknown as TraceRecord;
     }
   }
 }

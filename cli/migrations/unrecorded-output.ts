@@ -3,31 +3,11 @@
  * looks the same, so this allows only replacing a file of the same name, never a removal.
  */
 
-import { basename, dirname, join } from "node:path";
+import { basename, dirname } from "node:path";
 import { overviewNavigation, renderHeaderTag } from "../../reports/layout/page-header.ts";
-import { isObject, type JsonObject, tryParseJson } from "../../scenarios/inputs/parsing.ts";
-import { splitIntoLines } from "../../sim/parts/text/lines.ts";
+import { isObject, tryParseJson } from "../../scenarios/inputs/parsing.ts";
 import { readFileStart, readQuorateJson, tryReadText } from "../files/folders.ts";
-import { readTextChunks } from "../files/text-file.ts";
-
-/** This file is written last, so its presence marks a complete run. */
-export const completionMarker = "config.json";
-
-export const readMarker = (folder: string) => readQuorateJson(join(folder, completionMarker));
-
-/** Reads the first line of the folder's `results.jsonl`, if a sweep wrote it. */
-export function readSweepHeader(folder: string): JsonObject | undefined {
-  try {
-    for (const [line] of splitIntoLines(readTextChunks(join(folder, "results.jsonl")))) {
-      if (line === undefined) continue;
-      const head = tryParseJson(line);
-      return isObject(head) && head.tool === "quorate" && head.is === "sweep" ? head : undefined;
-    }
-  } catch {
-    // The file is missing, or is not text.
-  }
-  return undefined;
-}
+import { isOverviewPage, readMarker, readSweepHeader } from "../run-store/output-markers.ts";
 
 type Recognizer = (path: string) => boolean;
 
@@ -67,10 +47,6 @@ function isMatrixCell(path: string): boolean {
   return cells.some((cell) => isObject(cell) && strip(cell.text) === own);
 }
 
-export const isOverviewPage = contains(renderHeaderTag("run").markup);
-
-export const isOverviewPlayground = contains(overviewNavigation.markup);
-
 const siteNavigationTag = '<nav class="site-nav" aria-label="Site">';
 
 const recognizers: readonly (readonly [name: RegExp, Recognizer])[] = [
@@ -93,5 +69,5 @@ const recognizers: readonly (readonly [name: RegExp, Recognizer])[] = [
   [/\.html$/, contains(siteNavigationTag, renderHeaderTag("stored").markup)],
 ];
 
-export const isEarlierOutput = (path: string): boolean =>
+export const looksLikeOutput = (path: string): boolean =>
   recognizers.find(([name]) => name.test(basename(path)))?.[1](path) === true;

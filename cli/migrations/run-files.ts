@@ -1,0 +1,61 @@
+/** Converts the `config.json` and the shrunk files of earlier releases. */
+
+import { noImpact, warnIgnored } from "../../scenarios/inputs/tables/notes.ts";
+import type { UserTable } from "../tables/stored-table.ts";
+import { toStandardCase } from "./case-names.ts";
+import { isWrittenBefore, type Versioned, withReleaseCommit } from "./releases.ts";
+import { hasOldNames, migrateCheckName, migrateScenarioName } from "./stored-names.ts";
+
+interface StoredFile extends Versioned {
+  readonly scenario: string;
+  readonly table?: UserTable;
+}
+
+interface StoredRun extends StoredFile {
+  readonly cases: readonly { readonly name: string }[];
+}
+
+interface StoredShrunkRun extends StoredFile {
+  readonly case: string;
+  readonly breaks: { readonly property: string };
+  readonly timeline?: readonly string[];
+  readonly operations: readonly { readonly says?: string }[];
+  readonly faults: readonly { readonly says: string }[];
+}
+
+export function migrateRunFile<Run extends StoredRun>(run: Run): Run {
+  if (!hasOldNames(run)) return run;
+  return {
+    ...migrateSharedFields(run),
+    cases: run.cases.map((each) => ({ ...each, name: toStandardCase(run.scenario, each.name) })),
+  };
+}
+
+export function migrateShrunkFile<File extends StoredShrunkRun>(file: File): File {
+  if (!hasOldNames(file)) return file;
+  const { scenario, breaks, faults, operations } = file;
+  return {
+    ...migrateSharedFields(file),
+    case: toStandardCase(scenario, file.case),
+    breaks: { ...breaks, property: migrateCheckName(scenario, breaks.property) },
+    // Releases up to 0.2.0 stored no timeline.
+    timeline: file.timeline ?? [...faults, ...operations].flatMap(({ says }) => says ?? []),
+  };
+}
+
+const migrateSharedFields = <File extends StoredFile>(file: File): File => ({
+  ...withReleaseCommit(file),
+  scenario: migrateScenarioName(file, file.scenario),
+  ...(isWrittenBefore(file, "0.2.0") && { hasStateFingerprint: true }),
+  ...(file.table && isWrittenBefore(file, "0.4.0") && { table: restoreWarnings(file.table) }),
+});
+
+/** Releases up to 0.3.0 stored only the sentences, and warned about those with this wording. */
+const storedWarning = /^Ignored .*(?:auto scaling|resource|module|\.tf)|legacy global table/;
+
+function restoreWarnings({ described: table, ...source }: UserTable): UserTable {
+  const noteDetails = (table.notes ?? [])
+    .filter((sentence) => storedWarning.test(sentence))
+    .map((sentence) => warnIgnored(source.from, sentence, noImpact));
+  return { ...source, described: { noteDetails, ...table } };
+}

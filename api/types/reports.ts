@@ -25,7 +25,6 @@ export type {
   SideInPartition,
 } from "../../properties/results/client-impact.ts";
 export type {
-  DrawnMark,
   DrawnMessage,
   MessageGroup,
   StatusInterval,

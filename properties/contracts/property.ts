@@ -184,8 +184,8 @@ export interface MetricCheck extends CheckDescription {
   readonly statement: string;
   readonly source: string;
   check(
-    caseMetrics: Measures,
-    earlierCases: ReadonlyMap<string, Measures>,
+    measured: MetricCheckInput,
+    earlierCases: ReadonlyMap<string, MetricCheckInput>,
     facts?: Pick<
       CaseFacts,
       "requests" | "minorityOutage" | "localOutage" | "endsInOutage" | "possibleOutage"
@@ -201,16 +201,13 @@ export interface WithMetrics {
   readonly metrics: Metrics;
 }
 
-/** A case, as a metric check receives it. The keys other than `metrics` are deprecated. */
-export type MetricCheckInput = WithMetrics & Measures;
-
-export interface MetricCheckDefinition extends Omit<MetricCheck, "kind" | "check"> {
-  check(
-    measured: MetricCheckInput,
-    earlierCases: ReadonlyMap<string, MetricCheckInput>,
-    facts?: Parameters<MetricCheck["check"]>[2],
-  ): Finding;
+/** A case, as a metric check receives it. */
+export interface MetricCheckInput extends WithMetrics {
+  /** The form that JSON has, with a unit and bounds for each metric. The built-in limits read it. */
+  readonly measures: Measures;
 }
+
+export type MetricCheckDefinition = Omit<MetricCheck, "kind">;
 
 export type Property = Invariant | HistoryCheck | FinalCheck | MetricCheck | CoverageProperty;
 

@@ -11,6 +11,7 @@ import {
   selectExtreme,
 } from "./bounds.ts";
 import { measureText } from "./measure-text.ts";
+import { runMetricCheck } from "./metric-check.ts";
 import { like, testRule } from "./rule-table.test-helper.ts";
 
 const between = (lower: number, upper: number | null) => ({
@@ -31,7 +32,11 @@ test("a limit holds if both bounds meet it, and fails if no value between them d
     [null, { atLeast: 6 }, "unknown"],
     [null, { atMost: 1e9 }, "unknown"],
   ] as const) {
-    const finding = within("lag", limit, "", "").check({ lag: between(2, upper) }, new Map());
+    const finding = runMetricCheck(
+      within("lag", limit, "", ""),
+      { lag: between(2, upper) },
+      new Map(),
+    );
     t.is(finding.verdict, verdict, finding.reason);
   }
 });
@@ -39,7 +44,8 @@ test("a limit holds if both bounds meet it, and fails if no value between them d
 test("a ratio covers the bounds of both cases", (t) => {
   const earlier = new Map([["first", { lag: between(1, 2) }]]);
   const check = (atMost: number) =>
-    timesThatOf("first", "lag", { atMost }, "", "").check({ lag: between(4, 6) }, earlier).verdict;
+    runMetricCheck(timesThatOf("first", "lag", { atMost }, "", ""), { lag: between(4, 6) }, earlier)
+      .verdict;
   t.deepEqual([1.9, 2, 5.9, 6].map(check), ["broken", "unknown", "unknown", "holds"]);
 });
 

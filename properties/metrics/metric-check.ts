@@ -9,7 +9,7 @@ import {
   type MetricCheckInput,
   runCheck,
 } from "../contracts/property.ts";
-import type { Measure, Measures } from "../results/measure.ts";
+import type { Measures } from "../results/measure.ts";
 import { toStandardMetric } from "../results/metric-aliases.ts";
 import { type Metrics, metricRecords } from "../results/metric-records/metric-records.ts";
 import type { MetricScope } from "../results/metric-records/metric-scope.ts";
@@ -20,7 +20,9 @@ const readMetrics = new Map<string, boolean>();
 
 export function runMetricCheck(
   check: MetricCheck,
-  ...[measures, earlierCases, facts]: Parameters<MetricCheck["check"]>
+  measures: Measures,
+  earlierCases: ReadonlyMap<string, Measures>,
+  facts?: Parameters<MetricCheck["check"]>[2],
 ): Finding {
   const earlier = new Map([...earlierCases].map(([name, each]) => [name, toCheckInput(each)]));
   readMetrics.clear();
@@ -45,29 +47,31 @@ function toCheckInput(measures: Measures, scope?: MetricScope): MetricCheckInput
   const byScope = checkInputs.get(measures) ?? new Map<typeof scope, MetricCheckInput>();
   if (byScope.has(scope)) return byScope.get(scope)!;
   let metrics: Metrics | undefined;
-  const getMetrics = () => (metrics ??= rejectUnknownNames(toMetrics(measures, scope)));
-  const fields: PropertyDescriptorMap = { metrics: { get: getMetrics } };
-  for (const [name, field] of Object.entries(Object.getOwnPropertyDescriptors(measures)))
-    fields[name] = { ...field, value: field.value && rejectUseAsNumber(name, field.value) };
-  const measured = Object.defineProperties({}, fields) as MetricCheckInput;
+  const measured = rejectUnknownKeys({
+    measures,
+    get metrics() {
+      return (metrics ??= rejectUnknownNames(toMetrics(measures, scope)));
+    },
+  });
   checkInputs.set(measures, byScope.set(scope, measured));
   return measured;
 }
 
-/** Every comparison with a number would be false. Test runners call `valueOf`, so it must not throw. */
-const rejectUseAsNumber = (name: string, measure: Measure): Measure =>
-  Object.defineProperty({ ...measure }, Symbol.toPrimitive, {
-    value(hint: string) {
-      if (hint === "string") return measure.toString();
+/** Promises, JSON and assertion libraries look for these properties on any object. */
+const probedNames = /^(\W|(then|toJSON|length|asymmetricMatch|nodeType)$)/;
+
+/** A check that mistakes the case for its metrics would read undefined, and so always pass. */
+const rejectUnknownKeys = (input: MetricCheckInput): MetricCheckInput =>
+  new Proxy(input, {
+    get(target, name) {
+      if (typeof name === "symbol" || probedNames.test(name) || name in target)
+        return Reflect.get(target, name);
       const plain = /^\w+$/.test(name) ? `metrics.${name}` : `metrics["${name}"]`;
       throw new MetricUseError(
-        `${name} is an object, but was used as a number: write check({ metrics }), and use ${plain}`,
+        `a case has no key "${name}": write check({ metrics }), and use ${plain}`,
       );
     },
   });
-
-/** Promises, JSON and assertion libraries look for these properties on any object. */
-const probedNames = /^(\W|(then|toJSON|length|asymmetricMatch|nodeType)$)/;
 
 /** A misspelled metric would be undefined, and so within every limit. */
 const rejectUnknownNames = (metrics: Metrics): Metrics =>

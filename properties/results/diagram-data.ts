@@ -52,7 +52,7 @@ export type StatusStyle =
 /** The purpose of a message. */
 export type MessageGroup = "request" | "replication" | "membership" | "background";
 
-/** One message in the time window that the report draws. */
+/** One message that an animation draws. */
 export interface DrawnMessage {
   readonly sentAt: number;
   /** The time at which the message was handled or dropped. */
@@ -63,48 +63,16 @@ export interface DrawnMessage {
   /** Absent if the system does not classify its messages. */
   readonly group?: MessageGroup;
   readonly text: string;
-  /** The partition whose replicas exchange the message or whose request it carries, if any. */
-  readonly partition?: string;
-  /** Set if the message belongs to the request that the window was chosen for. */
-  readonly isChosen?: true;
   /** What happened to the message. "copy" means that the network duplicated it. */
   readonly fate: "delivered" | "dropped" | "copy" | "in-flight";
   /** The number of the event that handled the message, or undefined if it was never handled. */
   readonly event: number | undefined;
 }
 
-/**
- * A local event of a role in the window, such as a coverage mark, a timer, a flushed record or a
- * start.
- */
-export interface DrawnMark {
-  readonly at: number;
-  readonly role: string;
-  readonly kind: "mark" | "timer" | "persisted" | "start" | "crash" | "pause" | "resume";
-  readonly text: string;
-}
-
-/** A short time window of the run in full detail, around its most important event. */
+/** A short interval around an important event. Reports and stored traces keep all of its messages. */
 export interface Window {
   readonly from: number;
   readonly until: number;
   /** The reason why this window was chosen. */
   readonly why: string;
-  /** The roles to draw, in order. */
-  readonly roles: readonly string[];
-  readonly messages: readonly DrawnMessage[];
-  readonly marks: readonly DrawnMark[];
-  /**
-   * Set if several partitions were active. `about` is the partition that the window focuses on, and
-   * `replicas` gives the partition of each replica.
-   */
-  readonly partitions?: {
-    readonly about: string;
-    readonly replicas: Readonly<Record<string, string>>;
-  };
-  /**
-   * The number of messages in the window that were omitted from `messages` because there were too
-   * many.
-   */
-  readonly hidden: number;
 }

@@ -197,7 +197,7 @@ export interface CaseRecording {
   readonly postures: readonly StatusInterval[];
   /** The names to show for zones, machines and roles, by ID, if any differ. */
   readonly displayNames?: Readonly<Record<string, string>>;
-  /** Short time windows of the run in full detail. */
+  /** The intervals in which `paths` lists every message. */
   readonly windows: readonly Window[];
   /** An animation of the run's key steps. Absent if there is nothing to animate. */
   readonly film?: Animation;

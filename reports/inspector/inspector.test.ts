@@ -289,7 +289,7 @@ test("[needs chromium] a request can be filtered, found, selected and followed",
   await page.setViewportSize({ width: 390, height: 800 });
   await waitUntil(page, "document.documentElement.scrollWidth <= 390");
 
-  const { event } = run.cases[0]!.windows[0]!.messages.find((each) => each.event !== undefined)!;
+  const event = paths!.messages.map((each) => each[3]).find((each) => each !== undefined);
   t.true(paths!.messages.some(([hop]) => paths!.hops[hop]!.group === "membership"));
   for (const [hash, text] of [
     [`ev=${event}`, "and handled"],

@@ -14,7 +14,6 @@ import type {
   RunResult,
 } from "../../properties/results/run-result.ts";
 import type { LeadInput } from "../lead/lead-picture.ts";
-import { createMessage } from "../test/sample/sample-statuses.ts";
 import { createCaseView } from "../viewer/case-view.ts";
 
 /** By default, a case has one served write in a workload of 10 s. */
@@ -99,8 +98,8 @@ export const role = (name: string, part: AnimationRole["part"] = "keeper"): Anim
 });
 
 export const message = (from: string, to: string) => ({
-  ...createMessage(2e6, 1e3, from, to, "put"),
-  event: undefined,
+  ...{ sentAt: 2e6, arrivedAt: 2_001_000, from, to, event: undefined },
+  ...({ kind: "put", group: "request", text: "put", fate: "delivered" } as const),
 });
 
 export const step = (rest: Partial<AnimationStep> = {}): AnimationStep => ({

@@ -44,7 +44,7 @@ export interface RunOptions {
    */
   readonly settings?: Readonly<Record<string, string>>;
   readonly mode: "fast" | "check";
-  /** Keeps the data that a report needs: operations, role timelines, event windows and traces. */
+  /** Keeps the data that a report needs: operations, role timelines, animations and traces. */
   readonly record: boolean;
   /** With `record`, animates only the incident with this ID, such as "outage-2". */
   readonly incident?: string | undefined;
@@ -67,8 +67,6 @@ export interface RunOptions {
   readonly usage?: true;
   /** Also hashes the private state of the roles, to detect nondeterminism. Defaults to `record`. */
   readonly hashStates?: boolean;
-  /** Records only the times of `windows`, which can save a second run. Reports need no more. */
-  readonly skipsWindows?: boolean;
   /** Leaves metrics and facts out of an unrecorded run, unless one of its checks reads a metric. */
   readonly skipsMetrics?: boolean;
   /** Receives the history of each case, which the result does not keep. */
@@ -93,7 +91,6 @@ const optionKeys: OptionKeys<RunOptions> = {
   usage: true,
   hashStates: true,
   probeLimit: false,
-  skipsWindows: false,
   skipsMetrics: false,
   onMeasured: false,
   // The command line adds these for the capacity answer.
@@ -222,7 +219,6 @@ export function planRun(
         usage: options.usage === true,
         hashStates: options.hashStates ?? options.record,
         maxEvents: options.maxEvents,
-        skipsWindows: options.skipsWindows,
         skipsMetrics,
         scratch: options.scratch,
         onlyOnce: true,

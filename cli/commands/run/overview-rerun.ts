@@ -48,7 +48,7 @@ export async function rerunSection({ id, source, values }: RerunRequest): Promis
   const scenario = mergeIdenticalCases(named, changes);
   const { recording } = runScenario(scenario, {
     ...{ seed: parameters.seed, settings: changes, mode: "fast" },
-    ...{ record: true, skipsWindows: true, hashStates: false, testsCauses: "shown" },
+    ...{ record: true, hashStates: false, testsCauses: "shown" },
   });
   const replay = replayCommand({ ...parameters, changes });
   // The controls show their own values. Such a run has no other changed setting.

@@ -192,7 +192,6 @@ export function createRunOptions(
     settings: changes,
     mode,
     record,
-    skipsWindows: true,
     testsCauses: "shown",
     ...(input === undefined ? {} : { workload: input.workload }),
     ...(metricsPlan && { metricsPlan }),

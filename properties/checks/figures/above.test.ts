@@ -1,9 +1,11 @@
 import test from "ava";
+import { runMetricCheck } from "../../metrics/metric-check.ts";
 import { above } from "./above.ts";
 
 const property = above("writes", "reads", "Writes take longer.", "test");
 const evaluate = (own: Record<string, number>) =>
-  property.check(
+  runMetricCheck(
+    property,
     Object.fromEntries(
       Object.entries(own).map(([name, value]) => [name, { value, unit: "ms" }] as const),
     ),

@@ -19,9 +19,9 @@ export const above = (
     label: `${getMetricLabel(measure)} above ${getMetricLabel(other)}`,
     statement,
     source,
-    check(metrics, _earlierCases, facts) {
+    check({ measures }, _earlierCases, facts) {
       const [larger, smaller] = [measure, other].map((name) =>
-        findCaseMetric(metrics, name, facts?.metricScope),
+        findCaseMetric(measures, name, facts?.metricScope),
       );
       if (larger === undefined) return reportMissingMetric(measure);
       if (smaller === undefined) return reportMissingMetric(other);

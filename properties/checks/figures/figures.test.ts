@@ -1,4 +1,5 @@
 import test from "ava";
+import { runMetricCheck } from "../../metrics/metric-check.ts";
 import type { Measures } from "../../results/measure.ts";
 import { alike, timesThatOf, within } from "./figures.ts";
 
@@ -12,8 +13,8 @@ const because = ["statement", "source"] as const;
 
 test("a metric at its bound holds, and one beyond it is broken with both numbers reported", (t) => {
   const figure = within("latency", { atMost: 4 }, ...because);
-  t.is(figure.check(ms(4), nobody).verdict, "holds");
-  const { verdict, reason } = figure.check(ms(4.2), nobody);
+  t.is(runMetricCheck(figure, ms(4), nobody).verdict, "holds");
+  const { verdict, reason } = runMetricCheck(figure, ms(4.2), nobody);
   t.is(verdict, "broken");
   t.is(reason, "measured 4.20\u00a0ms, expected at most 4\u00a0ms");
 });
@@ -24,17 +25,21 @@ test("a bound in a check's name is rounded to a readable number of digits", (t) 
 });
 
 test("a metric that was not measured gives an unknown verdict", (t) => {
-  t.is(within("latency", { atLeast: 1 }, ...because).check({}, nobody).verdict, "unknown");
   t.is(
-    timesThatOf("small", "latency", { atMost: 1 }, ...because).check(ms(1), nobody).verdict,
+    runMetricCheck(within("latency", { atLeast: 1 }, ...because), {}, nobody).verdict,
     "unknown",
   );
-  t.is(alike("latency", 1.05, ...because).check(ms(1), nobody).verdict, "unknown");
+  t.is(
+    runMetricCheck(timesThatOf("small", "latency", { atMost: 1 }, ...because), ms(1), nobody)
+      .verdict,
+    "unknown",
+  );
+  t.is(runMetricCheck(alike("latency", 1.05, ...because), ms(1), nobody).verdict, "unknown");
 });
 
 test("a positive value exceeds every multiple of zero", (t) => {
   const figure = timesThatOf("idle", "latency", { atLeast: 2 }, ...because);
-  t.is(figure.check(ms(1), new Map([["idle", ms(0)]])).verdict, "holds");
+  t.is(runMetricCheck(figure, ms(1), new Map([["idle", ms(0)]])).verdict, "holds");
 });
 
 test("a ratio with a zero is decided unless both values can be zero", (t) => {
@@ -53,7 +58,7 @@ test("a ratio with a zero is decided unless both values can be zero", (t) => {
     [ms(1), between(0, 9), "unknown"],
     [ms(Number.NaN), ms(1), "unknown"],
   ] as const) {
-    const { verdict, reason } = figure.check(own, new Map([["other", other]]));
+    const { verdict, reason } = runMetricCheck(figure, own, new Map([["other", other]]));
     t.is(verdict, expected, reason);
     t.notRegex(reason, /Infinity|NaN|∞/);
   }
@@ -66,15 +71,18 @@ test("a count that a run omits while it is 0 is compared as 0", (t) => {
     ["idle", { requests }],
     ["busy", throttled],
   ]);
-  t.is(alike("requestsThrottled", 2, ...because).check(throttled, earlier).verdict, "broken");
+  t.is(
+    runMetricCheck(alike("requestsThrottled", 2, ...because), throttled, earlier).verdict,
+    "broken",
+  );
   const none = within("requestsThrottled", { atMost: 0 }, ...because);
-  t.is(none.check({ requests }, nobody).verdict, "holds");
+  t.is(runMetricCheck(none, { requests }, nobody).verdict, "holds");
 });
 
 test("a ratio is computed against the named case", (t) => {
   const figure = timesThatOf("small", "latency", { atLeast: 2, atMost: 3 }, ...because);
-  t.is(figure.check(ms(5), others).verdict, "holds");
-  const { verdict, reason } = figure.check(ms(6.2), others);
+  t.is(runMetricCheck(figure, ms(5), others).verdict, "holds");
+  const { verdict, reason } = runMetricCheck(figure, ms(6.2), others);
   t.is(verdict, "broken");
   t.is(
     reason,
@@ -84,15 +92,17 @@ test("a ratio is computed against the named case", (t) => {
 
 test("cases are alike if the ratio of the largest to the smallest is within the bound, in any order", (t) => {
   const figure = alike("latency", 1.05, ...because);
-  t.is(figure.check(ms(2.05), others).verdict, "holds");
-  t.is(figure.check(ms(1.9), others).verdict, "broken");
+  t.is(runMetricCheck(figure, ms(2.05), others).verdict, "holds");
+  t.is(runMetricCheck(figure, ms(1.9), others).verdict, "broken");
 });
 
 test("a reason rounds its numbers, unless the value would then equal the bound it misses", (t) => {
   const explain = (value: number, unit: string, atLeast: number): string =>
-    within("rate", { atLeast }, "", "")
-      .check({ rate: { value, unit } }, nobody)
-      .reason.replaceAll("\u00a0", " ");
+    runMetricCheck(
+      within("rate", { atLeast }, "", ""),
+      { rate: { value, unit } },
+      nobody,
+    ).reason.replaceAll("\u00a0", " ");
   t.is(explain(998.86, "1/s", 900), "measured 999 /s, expected at least 900 /s");
   t.is(explain(0.25, "share", 0.5), "measured 25 %, expected at least 50 %");
   t.is(explain(999.86, "1/s", 1_000), "measured 999.86, expected at least 1000");

@@ -16,9 +16,9 @@ export const splitsRaiseThroughput = defineMetricCheck({
   statement: "After a hot partition splits, more of the same workload is admitted.",
   source: "ATC '22, §4.4 (the split point follows the observed key distribution); claim H5",
 
-  check(metrics) {
-    const before = metrics["before.admittedPerSecond"]?.value;
-    const after = metrics["after.admittedPerSecond"]?.value;
+  check({ measures }) {
+    const before = measures["before.admittedPerSecond"]?.value;
+    const after = measures["after.admittedPerSecond"]?.value;
     if (before === undefined || after === undefined || before === 0)
       return createUnknownFinding(
         'the run has no throughput metrics for the tenants "before" and "after"',

@@ -13,7 +13,7 @@ import type { SimTime } from "../../../sim/kernel/time.ts";
 import { count, createLinearizableCheck, createSampleCheck, emptyCase, micros } from "./case.ts";
 import { createStaleCase, createSteadyCase } from "./drift.ts";
 import { createOutageHistory, loadEnds, outage } from "./outage-history.ts";
-import { createOutageStatuses, createOutageWindow } from "./outage-window.ts";
+import { createOutageStatuses } from "./outage-statuses.ts";
 
 const end = 70_000_000;
 
@@ -50,7 +50,7 @@ export function sampleOutage(perSecond: number): RunRecording {
   const recording: CaseRecording = {
     operations,
     postures: createOutageStatuses(end),
-    windows: [createOutageWindow(11)],
+    windows: [],
     loadEnds,
     result: {
       ...emptyCase,

@@ -48,8 +48,6 @@ export interface CaseOptions {
   readonly usage: boolean;
   /** The ID of the incident to animate. Defaults to the headline's. */
   readonly incident?: string | undefined;
-  /** Leaves out the report's close-ups of single messages. */
-  readonly skipsWindows?: boolean | undefined;
   readonly skipsMetrics?: boolean;
   readonly hashStates?: boolean;
   readonly maxEvents: number | undefined;
@@ -255,7 +253,6 @@ export function* startCase(
       ...finished,
       ...listRequests(),
       incident: options.incident,
-      skipsWindows: options.skipsWindows,
       staleAges: staleness.ages,
     }) ?? createMinimalRecording(result, assembled),
   );

@@ -61,7 +61,6 @@ export function recordRun(scenario: Scenario, options: SimulateOptions, replay: 
   const recorded = {
     record: true,
     testsCauses: "shown",
-    skipsWindows: true,
     hashStates: false,
   } as const;
   const recording = run(scenario, options, () => [], recorded);

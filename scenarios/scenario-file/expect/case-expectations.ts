@@ -61,8 +61,8 @@ export const servesRequests = defineMetricCheck({
   label: "serves requests",
   statement: "The system serves at least one request, unless the file expects failures.",
   source: "guard against a run that tests nothing",
-  check(metrics, _earlierCases, facts) {
-    if ((metrics.requestsServed?.value ?? 0) > 0)
+  check({ measures }, _earlierCases, facts) {
+    if ((measures.requestsServed?.value ?? 0) > 0)
       return { verdict: "holds", checked: 1, reason: "requests were served" };
     const [mostFrequent] = listUnserved(facts?.requests);
     const reason =

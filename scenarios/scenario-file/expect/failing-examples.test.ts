@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import test from "ava";
 import { parse } from "yaml";
 import { type FinalCheck, runCheck, type World } from "../../../properties/contracts/property.ts";
+import { runMetricCheck } from "../../../properties/metrics/metric-check.ts";
 import type { Measures } from "../../../properties/results/measure.ts";
 import { type BugCatalog, buildReproduction } from "../../engine/bug-search/injected-bug.ts";
 import { holds } from "../../engine/scenario.ts";
@@ -138,7 +139,9 @@ test("the min, max and ratio of every metric can fail [slow]", (t) => {
       const entry = new Entry({ data, locate: () => "test" }, data, [key]);
       const { check } = readMetricBounds(entry, { earlierCases: ["first"] });
       const earlier = new Map([["first", measure(1)]]);
-      const verdicts = [1, 3, 5].map((value) => runCheck(check, measure(value), earlier).verdict);
+      const verdicts = [1, 3, 5].map(
+        (value) => runMetricCheck(check, measure(value), earlier).verdict,
+      );
       t.deepEqual(verdicts, ["broken", "holds", "broken"], `${key}: ${bounds}`);
     }
   }

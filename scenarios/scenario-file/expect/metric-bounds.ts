@@ -109,18 +109,18 @@ export function readMetricBounds(
     source: "the scenario file",
     metric: key,
     ...(max && atLeast === 0 && { upperLimit: atMost }),
-    check(metrics, _earlierCases, facts): Finding {
+    check({ measures }, _earlierCases, facts): Finding {
       const scope = facts?.metricScope;
       // The model writes "us-east-1" as "us_east_1".
       const measure =
         region === undefined
-          ? findMeasure(metrics, name, metric, scope)
-          : (metrics[key] ?? metrics[key.replaceAll("-", "_")]);
+          ? findMeasure(measures, name, metric, scope)
+          : (measures[key] ?? measures[key.replaceAll("-", "_")]);
       if (measure === undefined) {
         const cause =
           scope && !hasMetric(scope, metric)
             ? `this deployment of ${scope.system} does not have it`
-            : explainAbsence(name, metrics);
+            : explainAbsence(name, measures);
         return { verdict: "unknown", checked: 0, reason: `${key} has no value: ${cause}` };
       }
       const measured = toBaseUnit(measure);
@@ -137,7 +137,7 @@ export function readMetricBounds(
         (text) => `measured ${text}, expected ${expected}`,
         () =>
           /Latency/.test(name)
-            ? explainLatencyBounds(key, (other) => selectMetrics(metrics, [other])[other])
+            ? explainLatencyBounds(key, (other) => selectMetrics(measures, [other])[other])
             : undefined,
       );
       const formatAlone = (value: number) =>

@@ -1,5 +1,6 @@
 import test from "ava";
-import { type MetricCheck, runCheck } from "../../../properties/contracts/property.ts";
+import type { MetricCheck } from "../../../properties/contracts/property.ts";
+import { runMetricCheck } from "../../../properties/metrics/metric-check.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { holds, type Scenario } from "../../engine/scenario.ts";
 import { everySeedHolds } from "../../engine/testing/every-seed-holds.ts";
@@ -73,7 +74,7 @@ test("an invalid bound is rejected", (t) => {
 
 test("a bound names its metric, and has the unit of the measured value", (t) => {
   const explain = (check: MetricCheck, value: number, unit: string): string =>
-    runCheck(check, { [check.metric!]: { value, unit } }, new Map()).reason.replaceAll(
+    runMetricCheck(check, { [check.metric!]: { value, unit } }, new Map()).reason.replaceAll(
       "\u00a0",
       " ",
     );

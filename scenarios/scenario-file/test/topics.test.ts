@@ -1,7 +1,7 @@
 /** Scenario files answer the questions of the catalog, within the bounds of its own checks. */
 
 import test from "ava";
-import { runCheck } from "../../../properties/contracts/property.ts";
+import { runMetricCheck } from "../../../properties/metrics/metric-check.ts";
 import healing from "../../catalog/generated/healing-time-by-size.generated.ts";
 import hotPartition from "../../catalog/generated/hot-partition.generated.ts";
 import backPressure from "../../catalog/generated/index-back-pressure.generated.ts";
@@ -175,7 +175,7 @@ duration: ${seconds}s`);
     "after.writeUnitsPerSecond": await measure("hot:0.9:20000", 13, 16.5),
   };
   const bounds = checksOf(hotPartition, "one hot item").flatMap(({ property }) =>
-    property.kind === "figure" ? [runCheck(property, measures as never, new Map())] : [],
+    property.kind === "figure" ? [runMetricCheck(property, measures as never, new Map())] : [],
   );
   t.like(bounds, [{ verdict: "holds" }, { verdict: "holds" }]);
 });

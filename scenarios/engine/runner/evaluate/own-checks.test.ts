@@ -161,24 +161,12 @@ test("a metric check receives the plain metrics of earlier cases", async (t) => 
   t.is(received, cases[0]!.measures.requests!.value);
 });
 
-test("comparing the released object of a metric with a number is an error", async (t) => {
-  const check = failIf((released) => (released.longestOutage as never) > seconds(1));
-  await t.throwsAsync(run(failover, check), {
+test("reading a metric from the case instead of its metrics is an error", async (t) => {
+  const check = failIf((input) => Reflect.get(input, "longestOutage") > seconds(1));
+  await t.throwsAsync(run(small, check), {
     message:
-      'in the check "mine", longestOutage is an object, but was used as a number: write check({ metrics }), and use metrics.longestOutage',
+      'in the check "mine", a case has no key "longestOutage": write check({ metrics }), and use metrics.longestOutage',
   });
-});
-
-test("the released objects keep their fields, their JSON and both names", async (t) => {
-  let received: MetricCheckInput | undefined;
-  const check = failIf((input) => {
-    received = input;
-    return false;
-  });
-  const { measures } = (await run(small, check)).cases[0]!;
-  t.is(JSON.stringify(received), JSON.stringify(measures));
-  t.deepEqual(received!.writeOk, measures.writeOk);
-  t.is(received!.writeAttemptsServed!.value, measures.writeOk!.value);
 });
 
 test("a count that the other case omits at 0 breaks a limit relative to it [slow]", async (t) => {

@@ -64,7 +64,7 @@ for (const [title, scenario, seed, index] of cases) {
   test(`one replay records all pictures: ${title} [check]`, (t) => {
     const { simulations, windows, film } = record(scenario, seed, index);
     t.is(simulations, 2);
-    t.true(windows.every(({ messages }) => messages.length > 0));
+    t.true(windows.length > 0);
     t.true(film!.copies.length > 0);
   });
 }

@@ -16,7 +16,7 @@ import type {
   PropertyResult,
 } from "../../../../properties/results/run-result.ts";
 import { findTurningPoints } from "../../../../properties/results/turning-points.ts";
-import type { History } from "../../../../sim/client/history.ts";
+import type { History, Operation } from "../../../../sim/client/history.ts";
 import { findGroupIndex } from "../../../../sim/faults/link.ts";
 import type { Observer } from "../../../../sim/kernel/observer.ts";
 import type { Scratch } from "../../../../sim/kernel/scratch.ts";
@@ -29,7 +29,7 @@ import { withConsumers } from "../animation/stream-consumers.ts";
 import { collectClientImpact } from "../evaluate/client-impact.ts";
 import type { Assembled } from "../prepare/assemble.ts";
 import type { Ending } from "../simulate/run-ending.ts";
-import { planCloseUps } from "./close-ups.ts";
+import { chooseCloseUps } from "./close-ups.ts";
 import { type MessageTags, tagMessages } from "./message-tags.ts";
 import { extractRequestPaths } from "./request-paths.ts";
 import { rerunWithObservers } from "./rerun.ts";
@@ -42,7 +42,6 @@ export interface FinishedCase
   readonly ending: Ending;
   /** The only incident to animate. */
   readonly incident?: string | undefined;
-  readonly skipsWindows?: boolean | undefined;
   readonly sides: readonly NetworkSide[];
   readonly staleAges: Parameters<typeof summarizeLags>[1];
 }
@@ -82,15 +81,14 @@ export function startRecording(
       ...chartRecorders.map((recorder) => recorder.drawn()),
     );
 
-    const statusHistory = statuses.statuses(simulation.now);
     const lags = recorders.flatMap((recorder) => recorder.lags?.() ?? []);
     const propagatesWrites = lags.some(({ kind }) => kind === "index" || kind === "region");
-    const { windows, animations } = drawPictures(assembled, finished, {
+    const load = listWorkloadOperations(operations);
+    const animations = recordAnimations(assembled, finished, {
       seed,
       placements,
-      marks: statuses.marks,
+      load,
       statuses: statuses.statuses(simulation.now, "all"),
-      postures: statusHistory,
       propagatesWrites,
       tags,
     });
@@ -104,8 +102,8 @@ export function startRecording(
     const recording: CaseRecording = {
       result,
       operations,
-      postures: statusHistory,
-      windows,
+      postures: statuses.statuses(simulation.now),
+      windows: chooseCloseUps(assembled, result.properties, statuses.marks, load),
       ...(films[0] && { film: films[0].film }),
       films: Object.fromEntries(films.flatMap(({ id, film }) => (id ? [[id, film]] : []))),
       loadEnds: phases.loadEnds,
@@ -138,45 +136,33 @@ function watchNewReplicas({ system }: Assembled, placements: Placement[]): Obser
   return { watches: [role], onStep };
 }
 
-interface PictureInputs {
+interface AnimationInputs {
   readonly seed: number;
   readonly placements: readonly Placement[];
-  readonly marks: Parameters<typeof planCloseUps>[2]["marks"];
+  readonly load: readonly Operation[];
   readonly statuses: CaseRecording["postures"];
-  readonly postures: CaseRecording["postures"];
   readonly propagatesWrites: boolean;
   readonly tags: MessageTags;
 }
 
-/** Chooses the close-ups (message diagrams) and the animations, and records them in one replay. */
-function drawPictures(
+/** Chooses the animations, and records them in one replay. */
+function recordAnimations(
   assembled: Assembled,
-  { result, relatedWrites, incident, skipsWindows, history, simulation, ending }: FinishedCase,
-  { seed, placements, marks, statuses, postures, propagatesWrites, tags }: PictureInputs,
+  { result, relatedWrites, incident, simulation, ending }: FinishedCase,
+  { seed, placements, load, statuses, propagatesWrites, tags }: AnimationInputs,
 ) {
-  const workloadOperations = listWorkloadOperations(history.operations);
-  const closeUps = planCloseUps(
-    assembled,
-    result.properties,
-    { marks, statuses: postures },
-    workloadOperations,
-  );
   const run = {
     trace: simulation.trace!,
     tags,
     statuses,
-    load: workloadOperations,
+    load,
     system: assembled.system,
     propagatesWrites,
   };
   const deployed = { ...assembled, placements };
   const plans = planCaseAnimations(run, { result, relatedWrites }, deployed, incident);
-  const pictures = skipsWindows ? plans : [...closeUps, ...plans];
-  if (pictures.length > 0) rerunWithObservers(assembled, seed, pictures, ending);
-  return {
-    windows: closeUps.map(({ recorder }) => recorder.window()),
-    animations: plans.map(({ id, film }) => ({ id, film: film() })),
-  };
+  if (plans.length > 0) rerunWithObservers(assembled, seed, plans, ending);
+  return plans.map(({ id, film }) => ({ id, film: film() }));
 }
 
 /** Copies only the data fields, because recordings must be plain data. */

@@ -1,17 +1,11 @@
 /**
- * Chooses close-ups, the short intervals that a report draws message by message: a check failure,
+ * Chooses close-ups, the short intervals in which a report lists every message: a check failure,
  * notable events that the system declares as highlights, and an ordinary request. All times are in
  * microseconds.
  */
 
 import { getSystemChecks } from "../../../../properties/contracts/system-checks.ts";
-import {
-  type DiagramOptions,
-  type Interval,
-  recordWindow,
-  type WindowRecorder,
-} from "../../../../properties/recorders/window-recorder.ts";
-import type { StatusInterval } from "../../../../properties/results/diagram-data.ts";
+import type { Window } from "../../../../properties/results/diagram-data.ts";
 import type { PropertyResult } from "../../../../properties/results/run-result.ts";
 import { isWrite, type Operation } from "../../../../sim/client/history.ts";
 import type { Assembled } from "../prepare/assemble.ts";
@@ -23,70 +17,26 @@ interface ReachedMark {
   readonly role: string;
 }
 
-/** The status intervals of the roles and the coverage marks that they reached. */
-interface RoleActivity {
-  readonly marks: readonly ReachedMark[];
-  readonly statuses: readonly Pick<StatusInterval, "role">[];
-}
-
-/** Creates a recorder for each chosen interval, to attach to a replay. */
-export function planCloseUps(
-  assembled: Assembled,
-  properties: readonly PropertyResult[],
-  { marks, statuses }: RoleActivity,
-  load: readonly Operation[],
-): readonly CloseUp[] {
-  const drawing = toDiagramOptions(assembled, new Set(statuses.map(({ role }) => role)));
-  return chooseIntervals(assembled, properties, marks, load).map((interval) => ({
-    recorder: recordWindow(interval, drawing),
-    until: interval.until + arrivalTime,
-  }));
-}
-
-/** Recording continues this long after an interval, so that messages sent in it arrive. */
-const arrivalTime = 5_000;
-
 /** The close-up of a typical request shows this much time before and after it is sent. */
 const aroundRequest = { before: 100, after: 11_900 };
 const aroundHighlight = { before: 3_000, after: 9_000 };
 const aroundFailure = { before: 12_000, after: 4_000 };
 
-function toDiagramOptions(
-  { system, placements }: Assembled,
-  rolesWithStatus: ReadonlySet<string>,
-): DiagramOptions {
-  const { messageGroup, member } = getSystemChecks(system);
-  return {
-    placements,
-    shown: rolesWithStatus,
-    ...(messageGroup && { messageGroup }),
-    ...(member && { member }),
-  };
-}
-
-export interface CloseUp {
-  readonly recorder: WindowRecorder;
-  /** The run must be repeated up to this time. */
-  readonly until: number;
-}
-
 const maxCloseUps = 3;
 
-function chooseIntervals(
+export function chooseCloseUps(
   assembled: Assembled,
   properties: readonly PropertyResult[],
   marks: readonly ReachedMark[],
   load: readonly Operation[],
-): Interval[] {
+): Window[] {
   const { system, schedule, faults, phases } = assembled;
-  const chosen: Interval[] = [];
+  const chosen: Window[] = [];
   const broken = properties.filter(({ verdict, at }) => verdict === "broken" && at !== undefined);
   const failure = broken.find(({ expected }) => expected === "holds") ?? broken[0];
   if (failure?.at !== undefined) {
     const before = failure.at - findIntervalStart(failure.operations, failure.at, load);
-    const title = `${failure.name} fails`;
-    const interval = intervalAround(failure.at, before, aroundFailure.after, title);
-    chosen.push({ ...interval, request: failure.operations.at(-1) });
+    chosen.push(intervalAround(failure.at, before, aroundFailure.after, `${failure.name} fails`));
   }
   const firstFault = faults[0]?.from ?? phases.loadEnds;
   const highlights = schedule.length === 0 ? [] : (getSystemChecks(system).highlights ?? []);
@@ -95,23 +45,20 @@ function chooseIntervals(
     // Skip a highlight that falls inside an interval that is already chosen.
     if (reached === undefined || chosen.some((one) => isInInterval(reached.at, one))) continue;
     const { before, after } = aroundHighlight;
-    const interval = intervalAround(reached.at, before, after, `${reached.role} ${words}`);
-    chosen.push({ ...interval, role: reached.role });
+    chosen.push(intervalAround(reached.at, before, after, `${reached.role} ${words}`));
   }
   const ordinary = Math.floor(Math.min(firstFault, phases.loadEnds) / 2);
   const sample = findSampleRequest(ordinary, load);
   const { before, after } = aroundRequest;
-  if (sample === undefined)
-    chosen.push(intervalAround(ordinary, 0, before + after, "normal operation"));
-  else {
-    const { invoked, request } = sample;
-    const interval = intervalAround(invoked, before, after, `a typical request, r${request}`);
-    chosen.push({ ...interval, request });
-  }
+  chosen.push(
+    sample === undefined
+      ? intervalAround(ordinary, 0, before + after, "normal operation")
+      : intervalAround(sample.invoked, before, after, `a typical request, r${sample.request}`),
+  );
   return chosen.slice(0, maxCloseUps);
 }
 
-const isInInterval = (at: number, { from, until }: Interval): boolean => at >= from && at <= until;
+const isInInterval = (at: number, { from, until }: Window): boolean => at >= from && at <= until;
 
 /** A longer interval has too many messages to draw, in µs. */
 const maxLeadTime = 50_000;
@@ -142,9 +89,8 @@ function findSampleRequest(instant: number, load: readonly Operation[]): Operati
   return next.find(({ kind }) => kind === "transact-write") ?? next.find(isWrite) ?? next[0];
 }
 
-const intervalAround = (at: number, before: number, after: number, reason: string): Interval => ({
-  moment: at,
+const intervalAround = (at: number, before: number, after: number, why: string): Window => ({
   from: Math.max(0, at - before),
   until: at + after,
-  why: reason,
+  why,
 });

@@ -2,7 +2,7 @@ import test from "ava";
 import fc from "fast-check";
 import type { Address, Role } from "../../sim/kernel/role.ts";
 import { createSimulation } from "../../sim/kernel/simulation.ts";
-import { type SimTime, seconds } from "../../sim/kernel/time.ts";
+import { ms, type SimTime, seconds } from "../../sim/kernel/time.ts";
 import { place } from "../../sim/kernel/topology.ts";
 import { mapDeployment } from "../engine/overrides/map-deployment.ts";
 import { prepare } from "../engine/runner/prepare/prepare.ts";
@@ -21,14 +21,18 @@ const check = (keys: object, options: GeneratedOptions) => () =>
 
 const fiveNodes = { topology: { zones: { a: 2, b: 2, c: 1 } }, workload: { rate: 2 } };
 
-/** After a second, responds to each of its own messages with another one. */
+/** After a second, sends itself 100,000 messages per second. */
 const echo: Role<Address, { readonly kind: "echo" }, never, object> = {
   name: "echo",
   start(self, _setup, _disk, _at, effects) {
     effects.setTimer("begin", seconds(1), seconds(1));
     return self;
   },
-  handle: (self, _event, effects) => effects.send(self, { kind: "echo" }),
+  handle(self, { kind }, effects) {
+    if (kind !== "timer") return;
+    for (let count = 0; count < 100; count += 1) effects.send(self, { kind: "echo" });
+    effects.setTimer("repeat", ms(1), ms(1));
+  },
 };
 
 function buildStorm(...faults: object[]) {

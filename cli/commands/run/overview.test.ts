@@ -204,18 +204,15 @@ test("the row of a case that stopped early states a loss that is already known [
   const { run } = withFiles(t, {
     "healthy.yaml": healthy,
     "stops.yaml": `systems: dynamodb
-workload: { rate: 20/s, writes: 100%, keys: 20 }
-duration: 6s
+workload: { rate: 20/s, writes: 80%, reads: strong, keys: 20 }
+faults: [{ at: 1s, partition: [leader, followers], for: 3s }]
+duration: 20s
 cases:
-  - name: lying disks
-    faults:
-      - { at: 200ms, lost-unsynced-writes: [storage-a, storage-b], confirmedToo: true, for: 4s }
-      - { at: 3s, crash: [storage-a, storage-b], for: 100ms }
-      - { at: 3s, partition: [storage-c, [storage-a, storage-b]], for: 3s }
-  - name: no faults`,
+  - { name: W=1, settings: { writeQuorum: 1 } }
+  - { name: W=2 }`,
   });
   for (const files of ["stops.yaml", "stops.yaml healthy.yaml"]) {
-    const { text } = await run(`run ${files} --seed 5 --no-report`);
-    t.regex(text, /lying disks: \d+ writes lost; run stopped early, result unknown/);
+    const { text } = await run(`run ${files} --seed 7 --max-events 5000 --no-report`);
+    t.regex(text, /W=1: \d+ writes lost; run stopped early, result unknown/);
   }
 });

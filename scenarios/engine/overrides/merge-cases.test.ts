@@ -30,7 +30,7 @@ test("a merged case keeps the first name and every expectation", async (t) => {
   t.deepEqual(listChecks(cases), listChecks(source.cases));
 });
 
-test("cases stay apart if their expectations need both, or an earlier release ran both", async (t) => {
+test("cases stay apart if their expectations need both, or the scenario keeps identical cases", async (t) => {
   for (const scenario of [
     await parseCases("{ metrics: { requests: { relativeTo: calm, min: 0.5 } } }"),
     await parseCases("{ violated: [acknowledged-writes-survive] }"),

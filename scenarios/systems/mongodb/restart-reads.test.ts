@@ -20,6 +20,7 @@ for (const [name, settings] of Object.entries({
   test(`after a full restart, majority reads wait for the commit point, ${name} [check]`, async (t) => {
     const { verdict, facts } = await restartAllMembers(settings);
     t.is(verdict, "holds");
-    console.log("SERVED", name, facts!.requests);
+    // A waiting read is served later. Only reads that were on their way to a secondary fail.
+    t.is(facts!.requests!.served, "readPreference" in settings ? 197 : 203);
   });
 }

@@ -3,7 +3,7 @@ import test from "ava";
 import { fillPageTemplate } from "../../scripts/page-template.test-helper.ts";
 import { faultKindNames } from "./kinds.ts";
 import { readSchedule } from "./read-schedule.ts";
-import { formatFaultReference } from "./reference.ts";
+import { formatFaultReference } from "./reference.test-helper.ts";
 import { describeFault } from "./schedule.ts";
 
 const file = new URL("../../docs/faults.md", import.meta.url);

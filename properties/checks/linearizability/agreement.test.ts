@@ -1,6 +1,6 @@
 import test from "ava";
 import { createStreams } from "../../../sim/kernel/random/random.ts";
-import { isLinearizable } from "./brute-force.ts";
+import { isLinearizable } from "./brute-force.test-helper.ts";
 import { checkLinearizable } from "./check.ts";
 import { illegal } from "./model.ts";
 import { hiddenSum, keyValue } from "./models/key-value.ts";

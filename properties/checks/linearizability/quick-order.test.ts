@@ -1,6 +1,6 @@
 import test from "ava";
 import { createStreams, type RandomStream } from "../../../sim/kernel/random/random.ts";
-import { isLinearizable } from "./brute-force.ts";
+import { isLinearizable } from "./brute-force.test-helper.ts";
 import { checkLinearizable } from "./check.ts";
 import { createMultiObjectModel } from "./models/multi-object.ts";
 import { type RegisterCall, register } from "./models/register.ts";

@@ -3,7 +3,7 @@ import type { Operation } from "../../../sim/client/history.ts";
 import { createStreams, type RandomStream } from "../../../sim/kernel/random/random.ts";
 import { satisfies, type Value } from "../../../sim/parts/requests/condition.ts";
 import { checkLogOrder } from "../histories/log-order-is-linearizable.ts";
-import { isLinearizable } from "../linearizability/brute-force.ts";
+import { isLinearizable } from "../linearizability/brute-force.test-helper.ts";
 import { checkLinearizable } from "../linearizability/check.ts";
 import { anyFootprint, illegal, type Model } from "../linearizability/model.ts";
 import { keyValue } from "../linearizability/models/key-value.ts";

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import test from "ava";
 import { acknowledgedWritesSurvive } from "../histories/acknowledged-writes-survive.ts";
 import { linearizable } from "../histories/linearizable.ts";
-import { isLinearizable } from "../linearizability/brute-force.ts";
+import { isLinearizable } from "../linearizability/brute-force.test-helper.ts";
 import { keyValue } from "../linearizability/models/key-value.ts";
 import { createPart } from "../linearizability/part.ts";
 import { readSample, type Sample } from "./read-sample.test-helper.ts";

@@ -1,6 +1,6 @@
 import test, { type ExecutionContext } from "ava";
 import { createStreams } from "../../../sim/kernel/random/random.ts";
-import { findModelsByBruteForce, type SmallHistory } from "./brute-force.ts";
+import { findModelsByBruteForce, type SmallHistory } from "./brute-force.test-helper.ts";
 import { checkKnownVersions } from "./known-versions.ts";
 import { checkListAppend } from "./list-append/list-append.ts";
 import { type Drawn, drawTransactions } from "./random-transactions.test-helper.ts";

@@ -4,7 +4,7 @@
  */
 
 import type { RandomStream } from "../../../sim/kernel/random/random.ts";
-import type { SmallHistory } from "./brute-force.ts";
+import type { SmallHistory } from "./brute-force.test-helper.ts";
 import type {
   ListHistory,
   ListOperation,

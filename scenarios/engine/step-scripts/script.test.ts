@@ -1,5 +1,5 @@
 import test from "ava";
-import { formatScript, listCommands, parseScript } from "./script.ts";
+import { formatScript, listCommands, parseScript } from "./script.test-helper.ts";
 
 const text = `# A claim (a paper, §1)
 

@@ -2,7 +2,7 @@
 
 import test from "ava";
 import { createStreams, type RandomStream } from "../../../../sim/kernel/random/random.ts";
-import { isLinearizable } from "../../linearizability/brute-force.ts";
+import { isLinearizable } from "../../linearizability/brute-force.test-helper.ts";
 import { encodeMembers, growSet, type SetCall } from "../../linearizability/models/grow-set.ts";
 import type { Datum } from "../datum.ts";
 import { buildHistoryByObject, type ObjectHistory } from "../object-history.ts";

@@ -1,7 +1,7 @@
 import test from "ava";
-import { runScript } from "../../../engine/step-scripts/run-script.ts";
-import { formatScript, parseScript } from "../../../engine/step-scripts/script.ts";
-import { replicas } from "./replicas.ts";
+import { runScript } from "../../../engine/step-scripts/run-script.test-helper.ts";
+import { formatScript, parseScript } from "../../../engine/step-scripts/script.test-helper.ts";
+import { replicas } from "./replicas.test-helper.ts";
 
 const run = (...blocks: string[]): string =>
   formatScript(runScript(parseScript(["group a b c leader=a", ...blocks].join("\n\n")), replicas));

@@ -7,9 +7,13 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import test from "ava";
 import { groupBugs } from "../../../../sim/systems/dynamodb/bugs.ts";
-import { runScript } from "../../../engine/step-scripts/run-script.ts";
-import { formatScript, listCommands, parseScript } from "../../../engine/step-scripts/script.ts";
-import { replicas } from "./replicas.ts";
+import { runScript } from "../../../engine/step-scripts/run-script.test-helper.ts";
+import {
+  formatScript,
+  listCommands,
+  parseScript,
+} from "../../../engine/step-scripts/script.test-helper.ts";
+import { replicas } from "./replicas.test-helper.ts";
 
 const folder = new URL("./", import.meta.url);
 

@@ -9,8 +9,12 @@ import {
   findActor,
   findRunningActor,
   formatStageTime,
-} from "../../../engine/step-scripts/command-arguments.ts";
-import { type Actor, printLine, type Stage } from "../../../engine/step-scripts/manual-kernel.ts";
+} from "../../../engine/step-scripts/command-arguments.test-helper.ts";
+import {
+  type Actor,
+  printLine,
+  type Stage,
+} from "../../../engine/step-scripts/manual-kernel.test-helper.ts";
 
 /**
  * `state a` or `state a b` prints each replica's role, ballot, items, log, and committed and

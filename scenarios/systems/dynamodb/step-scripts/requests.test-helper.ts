@@ -12,8 +12,11 @@ import type {
   Write,
 } from "../../../../sim/parts/requests/operation.ts";
 import type { Forward } from "../../../../sim/systems/dynamodb/messages/routing.ts";
-import { findRunningActor } from "../../../engine/step-scripts/command-arguments.ts";
-import { dispatchEvent, type Stage } from "../../../engine/step-scripts/manual-kernel.ts";
+import { findRunningActor } from "../../../engine/step-scripts/command-arguments.test-helper.ts";
+import {
+  dispatchEvent,
+  type Stage,
+} from "../../../engine/step-scripts/manual-kernel.test-helper.ts";
 
 const router = "router" as Address;
 const bytes = 100;

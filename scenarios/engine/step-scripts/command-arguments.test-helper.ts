@@ -5,7 +5,7 @@
 
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
-import type { Actor, Stage } from "./manual-kernel.ts";
+import type { Actor, Stage } from "./manual-kernel.test-helper.ts";
 
 export function findActor(stage: Stage, name: string | undefined): Actor {
   const actor = stage.actors.find(({ address }) => address === name);

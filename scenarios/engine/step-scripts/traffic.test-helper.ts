@@ -5,8 +5,17 @@
  */
 
 import { describeMessage as inWords } from "../runner/record/trace-printer.ts";
-import { findActor, findRunningActor, splitTrailingCount } from "./command-arguments.ts";
-import { dispatchEvent, type InFlightMessage, printLine, type Stage } from "./manual-kernel.ts";
+import {
+  findActor,
+  findRunningActor,
+  splitTrailingCount,
+} from "./command-arguments.test-helper.ts";
+import {
+  dispatchEvent,
+  type InFlightMessage,
+  printLine,
+  type Stage,
+} from "./manual-kernel.test-helper.ts";
 
 /**
  * `deliver b`, `deliver a b` or `deliver a b 1` delivers messages to b, or from a to b, oldest

@@ -1,7 +1,7 @@
-import { findRunningActor } from "./command-arguments.ts";
-import { disk, fetch } from "./machines.ts";
-import type { Actor, Stage } from "./manual-kernel.ts";
-import { deliver } from "./traffic.ts";
+import { findRunningActor } from "./command-arguments.test-helper.ts";
+import { disk, fetch } from "./machines.test-helper.ts";
+import type { Actor, Stage } from "./manual-kernel.test-helper.ts";
+import { deliver } from "./traffic.test-helper.ts";
 
 /**
  * `settle` or `settle b c` completes disk operations and delivers messages among the named replicas

@@ -3,9 +3,20 @@
 import type { RandomStream } from "../../../sim/kernel/random/random.ts";
 import type { AnyMessage } from "../../../sim/kernel/role.ts";
 import { describeMessage as inWords } from "../runner/record/trace-printer.ts";
-import { findActor, findRunningActor, isCount, splitTrailingCount } from "./command-arguments.ts";
-import { type Actor, dispatchEvent, printLine, type Stage, startActor } from "./manual-kernel.ts";
-import { dropMessagesTo } from "./traffic.ts";
+import {
+  findActor,
+  findRunningActor,
+  isCount,
+  splitTrailingCount,
+} from "./command-arguments.test-helper.ts";
+import {
+  type Actor,
+  dispatchEvent,
+  printLine,
+  type Stage,
+  startActor,
+} from "./manual-kernel.test-helper.ts";
+import { dropMessagesTo } from "./traffic.test-helper.ts";
 
 /** `disk a`, `disk a b` or `disk a 1` flushes pending disk writes in order. */
 export function disk(stage: Stage, words: readonly string[]): void {

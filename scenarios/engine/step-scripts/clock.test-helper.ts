@@ -1,8 +1,12 @@
 /** Step-script commands that control time: `tick` and `timer`. */
 
 import { after, type LocalTime } from "../../../sim/kernel/time.ts";
-import { findRunningActor, formatStageTime, parseDurationArgument } from "./command-arguments.ts";
-import { dispatchEvent, printLine, type Stage } from "./manual-kernel.ts";
+import {
+  findRunningActor,
+  formatStageTime,
+  parseDurationArgument,
+} from "./command-arguments.test-helper.ts";
+import { dispatchEvent, printLine, type Stage } from "./manual-kernel.test-helper.ts";
 
 /** `tick 250ms` advances the clock without firing any timer. */
 export function tick(stage: Stage, [length]: readonly string[]): void {

@@ -5,18 +5,18 @@ import { configure } from "../../../../sim/systems/dynamodb/config.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { ReplicaSetup } from "../../../../sim/systems/dynamodb/replication-group/setup.ts";
 import { parseDynamoDbSettings } from "../../../../sim/systems/dynamodb/settings.ts";
-import { timer } from "../../../engine/step-scripts/clock.ts";
-import { sharedCommands } from "../../../engine/step-scripts/commands.ts";
+import { timer } from "../../../engine/step-scripts/clock.test-helper.ts";
+import { sharedCommands } from "../../../engine/step-scripts/commands.test-helper.ts";
 import {
   type Actor,
   addActor,
   type Stage,
   startActor,
-} from "../../../engine/step-scripts/manual-kernel.ts";
-import type { ScriptedRole } from "../../../engine/step-scripts/run-script.ts";
-import { settle } from "../../../engine/step-scripts/settle.ts";
-import { drain, get, put, remove, resend, update } from "./requests.ts";
-import { showLeases, showState } from "./show-state.ts";
+} from "../../../engine/step-scripts/manual-kernel.test-helper.ts";
+import type { ScriptedRole } from "../../../engine/step-scripts/run-script.test-helper.ts";
+import { settle } from "../../../engine/step-scripts/settle.test-helper.ts";
+import { drain, get, put, remove, resend, update } from "./requests.test-helper.ts";
+import { showLeases, showState } from "./show-state.test-helper.ts";
 
 // The step-script command that sets up a replication group. A step script drives replicas one event
 // at a time. Its `Stage` holds the replicas (`actors`) and the output printed so far (`lines`).

@@ -1,7 +1,7 @@
 import type { AnyRole } from "../../../sim/kernel/role.ts";
-import { type Commands, runCommand } from "./commands.ts";
-import { createStage, type Stage } from "./manual-kernel.ts";
-import type { Block, Script } from "./script.ts";
+import { type Commands, runCommand } from "./commands.test-helper.ts";
+import { createStage, type Stage } from "./manual-kernel.test-helper.ts";
+import type { Block, Script } from "./script.test-helper.ts";
 
 /** The role that a script tests, and the commands that the script may use. */
 export interface ScriptedRole {

@@ -1,10 +1,10 @@
 /** The step-script commands that every protocol supports, and the code that executes a line. */
 
-import { tick, timer } from "./clock.ts";
-import { crash, disk, fetch, restart, wipe } from "./machines.ts";
-import type { Stage } from "./manual-kernel.ts";
-import { settle } from "./settle.ts";
-import { copy, deliver, drop, release } from "./traffic.ts";
+import { tick, timer } from "./clock.test-helper.ts";
+import { crash, disk, fetch, restart, wipe } from "./machines.test-helper.ts";
+import type { Stage } from "./manual-kernel.test-helper.ts";
+import { settle } from "./settle.test-helper.ts";
+import { copy, deliver, drop, release } from "./traffic.test-helper.ts";
 
 export interface Command {
   readonly example: string;

@@ -98,10 +98,11 @@ async function dispatch(
     program.addCommand(added.helpGroup(showsAll ? `${group}:` : "Commands:"));
   }
   program.commandsGroup("Other commands:").helpCommand("help [command]", "show help for a command");
-  program.hook("preAction", (_, command) => {
+  program.hook("preAction", async (_, command) => {
     if (commands.find(({ name }) => name === chosen)?.showsProgress && !command.opts().quiet)
       startProgress();
-    return applyParametersToScenarios(io, command);
+    await applyParametersToScenarios(io, command);
+    await renameSystems(io, command);
   });
   await program.parseAsync(commandLine, { from: "user" });
   return code;
@@ -119,6 +120,15 @@ async function applyParametersToScenarios({ directory }: Io, command: Command): 
     "fileTables",
     await readFileTables(directory, command.args, parameter, flags, hasTableFlag),
   );
+}
+
+/** Replaces the other spellings of PostgreSQL in `--system` and `--systems`. */
+async function renameSystems(io: Io, command: Command): Promise<void> {
+  const { system, systems = system } = command.opts();
+  // The `--system` of `bugs` and `schedule`, which have no `--set`, selects no database to deploy.
+  const deploysSystems = command.options.some(({ long }) => long === "--set");
+  if (!deploysSystems || !/relational|postgresql/i.test(systems ?? "")) return;
+  await (await import("./options/system-aliases.ts")).resolveSystemFlags(io, command);
 }
 
 /** Reading the version runs Git to get the commit, so it is done only on request. */

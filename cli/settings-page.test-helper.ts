@@ -6,15 +6,13 @@ import type { Scenario } from "../scenarios/engine/scenario.ts";
 import { fillPageTemplate } from "../scripts/page-template.test-helper.ts";
 import { clientSettings } from "../sim/client/settings.ts";
 import { presets } from "../sim/client/workload/presets.ts";
-import { type AliasScope, listAliases } from "../sim/parts/settings/resolve-aliases.ts";
+import { getSystemFamily } from "../sim/kernel/system-family.ts";
 import {
   type DisplayedSetting,
   defaults,
   listDisplayedSettings,
   type Settings,
-  toStandardSettings,
 } from "../sim/parts/settings/setting.ts";
-import { settingAliases } from "../sim/parts/settings/setting-aliases.ts";
 
 export function settingsPage(scenarios: readonly Scenario[]): string {
   const systems = [...settingsBySystem(scenarios)].sort(([one], [other]) => (one < other ? -1 : 1));
@@ -39,10 +37,6 @@ export function settingsPage(scenarios: readonly Scenario[]): string {
         ...rows(["Name", "Description", "Requests per second"], group.map(presetRow)),
       ])
       .join("\n"),
-    aliases: rows(
-      ["Owner", "Old name", "Name"],
-      (Object.keys(settingAliases) as AliasScope[]).flatMap(listAliasRows),
-    ).join("\n"),
   });
 }
 
@@ -53,12 +47,9 @@ function settingsBySystem(
   const found = new Map<string, Map<string, DisplayedSetting>>();
   for (const scenario of scenarios) {
     for (const { assembled } of prepare(scenario, { changes: {}, seed: scenario.seeds.first })) {
-      const { name } = assembled.system;
+      const name = getSystemFamily(assembled.system.name);
       const ofClients = describeClientSettings(assembled.system, assembled.clientSettings);
-      const settings = [
-        ...toStandardSettings(assembled.system.settings),
-        ...toStandardSettings(ofClients).filter(isSystemSpecific),
-      ];
+      const settings = [...assembled.system.settings, ...ofClients.filter(isSystemSpecific)];
       const known = found.get(name) ?? new Map<string, DisplayedSetting>();
       for (const each of settings) {
         if (each.isDefault || !known.has(each.name)) known.set(each.name, each);
@@ -92,16 +83,6 @@ function formatClientDefaults(settings: readonly DisplayedSetting[]): readonly s
   ]);
   return ["", ...rows(["[Client](#clients) defaults", "Source"], body)];
 }
-
-const listAliasRows = (scope: AliasScope) =>
-  listAliases(scope).flatMap(({ old, standard, values }) => [
-    [scope, `\`${old}\``, `\`${standard}\``],
-    ...values.map((value) => [
-      scope,
-      `\`${old}=${value.old}\``,
-      `\`${standard}=${value.standard}\``,
-    ]),
-  ]);
 
 function presetRow({ name, meaning, workload }: (typeof presets)[number]) {
   const { arrivals } = workload();

@@ -10,6 +10,11 @@ for (const [scenario, stored, standard] of [
   ["a-burst-on-saved-capacity", "dynamodb, nothing is kept", "dynamodb, no burst capacity"],
   ["storage-node-failures", "dynamo", "dynamo, Dynamo (leaderless)"],
   ["billing", "dynamodb, 1x, in two bursts", "dynamodb, steady traffic moved into two bursts"],
+  ["mine.yaml", "relational", "postgres"],
+  ["mine.yaml", "relational, postgres:on", "postgres, on"],
+  ["mine.yaml", "relational, mysql", "mysql"],
+  ["leader-crash@relational:local", "relational, local", "postgres, local"],
+  ["write-skew", "relational, MySQL, serializable", "mysql, MySQL, serializable"],
   ["mine.yaml", "dynamodb, asking off", "dynamodb, asking off"],
 ] as const)
   test(`the stored case "${stored}" of ${scenario} is "${standard}"`, (t) => {

@@ -10,11 +10,31 @@ function findCaseName(scenario: string, old: string): string | undefined {
   return Object.hasOwn(names, old) ? names[old] : undefined;
 }
 
-/** Converts a name such as "dynamodb, asking off". Any other name is returned as it is. */
-export function toStandardCase(scenario: string, name: string): string {
-  const [system = "", own = system] = name.split(/, (.*)/);
-  const renamed = findCaseName(scenario, own);
-  return renamed === undefined ? name : `${system}, ${renamed}`;
+/**
+ * Converts the `system` of a result, which was "relational" for both PostgreSQL and MySQL.
+ *
+ * @param engine the case's setting `engine`, or the name of its system today
+ */
+export const toStandardSystem = (system: string, engine?: string): string =>
+  system !== "relational" ? system : engine === "mysql" ? "mysql" : "postgres";
+
+/**
+ * Converts a name such as "dynamodb, asking off" or "relational, postgres:on". Any other name is
+ * returned as it is.
+ *
+ * @param engine as for `toStandardSystem`. By default it is MySQL if the name says so.
+ */
+export function toStandardCase(scenario: string, name: string, engine?: string): string {
+  const [system = "", own] = name.split(/, (.*)/);
+  const renamed = findCaseName(scenario, own ?? system) ?? own;
+  const standard = toStandardSystem(
+    system,
+    engine ?? /\bmysql\b/.exec(`${renamed}`.toLowerCase())?.[0],
+  );
+  // The entries of a file's `systems` repeated the product, as in "relational, mysql:on".
+  const rest =
+    standard === system ? renamed : renamed?.replace(/^(postgres(ql)?|mysql)(:|, |$)/, "");
+  return rest ? `${standard}, ${rest}` : standard;
 }
 
 /** Converts the other case in the name of a check, as in `lost at most 2 times that of "1x"`. */

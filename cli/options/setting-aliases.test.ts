@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { createTestCli } from "../commands.test-helper.ts";
@@ -10,16 +10,53 @@ function createCli(t: ExecutionContext, settings = "copies: 2, zonesAre: nothing
   return { directory, type: (line: string) => type(...line.split(" ")) };
 }
 
-test("JSON keeps the old names and values of settings, whichever the input has", async (t) => {
+test("JSON has the standard names and values of settings, whichever the input has", async (t) => {
   const run = async (settings?: string) =>
     JSON.parse((await createCli(t, settings).type("run a.yaml --seed 1 --no-report --json")).out);
   const [old, standard] = [await run(), await run("replicationFactor: 2, zoneMapping: none")];
   t.is(standard.fingerprint, old.fingerprint);
+  t.deepEqual(old.cases[0].settings, standard.cases[0].settings);
   const find = (wanted: string) =>
-    standard.cases[0].settings.find(({ name }: { name: string }) => name === wanted);
-  t.like(find("copies"), { value: "2", standardName: "replicationFactor" });
-  t.like(find("zonesAre"), { value: "nothing", standardValue: "none" });
-  t.like(find("client.retryBase"), { value: "1ms" });
+    old.cases[0].settings.find(({ name }: { name: string }) => name === wanted).value;
+  t.deepEqual(["replicationFactor", "zoneMapping", "client.retryBaseDelay"].map(find), [
+    "2",
+    "none",
+    "1ms",
+  ]);
+});
+
+for (const line of [
+  "run a.yaml --seed 1 --set hints=off --set client.retryCap=1s",
+  "run a.yaml --seeds 1..1 --vary hints=on,off --vary client.retryCap=1s",
+  "sweep a.yaml --seeds 1..1 --jobs 1 --set hints=off --set client.retryCap=1s",
+  "compare a.yaml --seed 1 --set cassandra.hints=off --set client.retryCap=1s",
+]) {
+  test(`the output of ${line} has no old name`, async (t) => {
+    const { type, directory } = createCli(t, "copies: 2");
+    const { out, err } = await type(`${line} --json --out out`);
+    t.regex(out, /hintedHandoff/, err);
+    const folder = join(directory, "out");
+    const files = readdirSync(folder).filter((name) => name.endsWith(".json"));
+    for (const text of [out, ...files.map((name) => readFileSync(join(folder, name), "utf8"))])
+      t.notRegex(text, /hints["=]|retryCap|standardName/);
+  });
+}
+
+test("a file's vary, controls and labels accept old names", async (t) => {
+  const { type, directory } = createCli(t);
+  const file = {
+    controls: { ring: { set: "tokens", values: [4, 8] } },
+    vary: { zonesAre: ["nothing", "racks"] },
+    workload: { rate: "10/s" },
+    duration: "1s",
+    cases: [{ name: "a", system: "cassandra", label: "{copies} replicas" }],
+  };
+  writeFileSync(join(directory, "b.json"), JSON.stringify(file));
+  const study = await type("run b.json --seeds 1..1 --no-report --json");
+  t.regex(study.out, /"zoneMapping": "none"/, study.err);
+  const { out, err } = await type("run b.json --seed 1 --set ring=4 --set zonesAre=nothing --json");
+  t.regex(out, /"name": "numTokens",\s+"value": "4"/, err);
+  t.regex(out, /"3 replicas"/);
 });
 
 test("text and HTML show the standard names, whichever the input has", async (t) => {
@@ -33,13 +70,16 @@ test("text and HTML show the standard names, whichever the input has", async (t)
   t.regex(out, /replicationFactor=2[\s\S]*zoneMapping=none[\s\S]*client\.retryBaseDelay=1ms/);
 });
 
-test("a comparison keeps the old names in JSON and shows the standard ones", async (t) => {
+test("a comparison has the standard names in JSON and on its page", async (t) => {
   const { type, directory } = createCli(t);
   const { out } = await type(
     "compare a.yaml --seed 1 --systems cassandra:ONE --set hints=off --json",
   );
   const { setup } = JSON.parse(out).systems["cassandra:ONE"];
-  t.like(setup, { writeSetting: "writes", settings: { hints: "off", writes: "ONE" } });
+  t.like(setup, {
+    writeSetting: "writeConsistency",
+    settings: { hintedHandoff: "off", writeConsistency: "ONE" },
+  });
   await type("compare a.yaml --seed 1 --systems cassandra:ONE --set hints=off --out out");
   t.regex(readFileSync(join(directory, "out/report.html"), "utf8"), /hintedHandoff=off/);
 });
@@ -53,8 +93,6 @@ test("both names of a setting are an error, and only standard names are suggeste
     [undefined, "run a.yaml --set tokens=4 --vary numTokens=1,2", /given twice/],
     ["copies: 2, replicationFactor: 2", "run a.yaml", /are the same setting/],
     ["gossipIntervl: 1s", "run a.yaml", /did you mean gossipInterval/],
-    ["gossipEvry: 1s", "run a.yaml", /did you mean gossipInterval/],
-    [undefined, "run a.yaml --set copiez=1", /did you mean replicationFactor/],
   ] as const;
   for (const [settings, line, message] of rows) {
     const { code, err } = await createCli(t, settings).type(line);

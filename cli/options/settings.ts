@@ -1,4 +1,5 @@
 import { pathListers } from "../../scenarios/engine/overrides/edit-scenario.ts";
+import { resolveSettingNames } from "../../scenarios/engine/overrides/setting-names.ts";
 import { topologyPaths } from "../../scenarios/engine/overrides/topology-changes.ts";
 import { isPath, omitEdits, pathRoots } from "../../scenarios/engine/overrides/variants.ts";
 import { estimateRunSize, type RunSize } from "../../scenarios/engine/run-size.ts";
@@ -10,7 +11,7 @@ import { suggestSetting } from "../../scenarios/systems/registry/setting-hint.ts
 import type { Workload } from "../../sim/client/workload/workload.ts";
 import type { System } from "../../sim/kernel/system.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
-import { hasName, type StandardSetting } from "../../sim/parts/settings/setting.ts";
+import { type DisplayedSetting, hasName } from "../../sim/parts/settings/setting.ts";
 import { findNearestName } from "../../sim/parts/text/nearest.ts";
 import { UsageError, withRangeErrorsAsUsage } from "../process/usage-error.ts";
 
@@ -41,6 +42,18 @@ export function parseChanges(texts: readonly string[] = []): Changes {
   }
   return Object.fromEntries(changes);
 }
+
+/** Like `parseChanges`, but translates the old names of the scenarios' settings. */
+export const readChanges = (
+  texts: readonly string[] | undefined,
+  ...scenarios: readonly Scenario[]
+): Changes => withRangeErrorsAsUsage(() => resolveSettingNames(parseChanges(texts), ...scenarios));
+
+/** For the commands about a DynamoDB table, which need no scenario. */
+export const resolveTableChanges = (changes: Changes, { file }: Partial<Scenario> = {}): Changes =>
+  withRangeErrorsAsUsage(() =>
+    resolveSettingNames(changes, { cases: [{ system: { name: "dynamodb", settings: [] } }], file }),
+  );
 
 /**
  * Validates the setting changes and the workload against every case. Returns the time at which the
@@ -85,7 +98,7 @@ function describeUnknownName(
   { file, about: isForAnyTable, cases }: Scenario,
   name: string,
   systems: readonly System[],
-  settings: readonly StandardSetting[],
+  settings: readonly DisplayedSetting[],
 ): string {
   const flag = optionsByPath.get(name);
   if (flag !== undefined) return `${name} is not a setting: use ${toFlagName(flag)}`;
@@ -121,7 +134,7 @@ function describeUnknownName(
 
 export interface CaseSettings {
   readonly name: string;
-  readonly settings: readonly StandardSetting[];
+  readonly settings: readonly DisplayedSetting[];
 }
 
 /** Returns the effective system and client settings of every case. */

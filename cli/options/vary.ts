@@ -4,6 +4,7 @@ import { statSync } from "node:fs";
 import { resolve } from "node:path";
 import { type Command, Option } from "commander";
 import type { Variant, Variation } from "../../properties/results/study-result.ts";
+import { resolveVariation } from "../../scenarios/engine/overrides/setting-names.ts";
 import {
   formatValues,
   getFileVariation,
@@ -26,7 +27,7 @@ import type { Io } from "../terminal/io.ts";
 import { type FaultFlags, noFaults } from "./fault-flags.ts";
 import { getLoadOptions, type ParameterFlag } from "./parameter-flag.ts";
 import { applyScenarioOptions } from "./scenario-options.ts";
-import { type Changes, collect, parseChanges, previewCases } from "./settings.ts";
+import { type Changes, collect, previewCases, readChanges } from "./settings.ts";
 import { validateRun } from "./validate-run.ts";
 
 export interface VaryFlags {
@@ -46,8 +47,10 @@ export const withVaryFlags = (command: Command): Command =>
     )
     .addOption(new Option("--baseline", "add the same runs without faults").conflicts("claims"));
 
-export const isStudy = ({ file }: Scenario, { vary, baseline, set }: VaryFlags): boolean =>
-  (vary ?? baseline ?? Object.keys(getFileVariation(file, parseChanges(set)))[0]) !== undefined;
+export const isStudy = (scenario: Scenario, { vary, baseline, set }: VaryFlags): boolean =>
+  (vary ??
+    baseline ??
+    Object.keys(getFileVariation(scenario.file, readChanges(set, scenario)))[0]) !== undefined;
 
 /** A file with `survives` implies `--faults each`. */
 export async function isFaultMatrix(
@@ -117,13 +120,15 @@ export async function readVariation(
   // The caller has printed the notes of the unchanged files.
   const notes = new Set<string>();
   const quiet = { ...io, err: { ...io.err, write: (note: string) => void notes.add(note) } };
-  const given = parseVaryFlags(flags.vary);
-  const variations: Variation[] = [];
+  const scenarios: Scenario[] = [];
   const { changes, fileTables } = options;
-  for (const name of names) {
-    const { file } = await findScenario(quiet, name, { changes, fileTables, usesVary: true });
-    variations.push({ ...getFileVariation(file, changes), ...given });
-  }
+  for (const name of names)
+    scenarios.push(await findScenario(quiet, name, { changes, fileTables, usesVary: true }));
+  const given = readVaryFlags(flags.vary, ...scenarios);
+  const variations = scenarios.map(({ file }) => ({
+    ...getFileVariation(file, changes),
+    ...given,
+  }));
   const [vary = given] = variations;
   const other = variations.findIndex((each) => JSON.stringify(each) !== JSON.stringify(vary));
   if (other !== -1)
@@ -179,6 +184,12 @@ function findOverridingFlag(name: string, path: string, options: Options): strin
   if ((root === "workload" || root === "duration") && options.workload) return "--workload";
   return root === "systems" && splitSystemSuffix(name).system ? "--system" : undefined;
 }
+
+/** Like `parseVaryFlags`, but translates the old names of the scenarios' settings. */
+export const readVaryFlags = (
+  texts: readonly string[] | undefined,
+  ...scenarios: readonly Scenario[]
+): Variation => withRangeErrorsAsUsage(() => resolveVariation(parseVaryFlags(texts), ...scenarios));
 
 export function parseVaryFlags(texts: readonly string[] = []): Variation {
   const vary = new Map<string, readonly string[]>();

@@ -11,7 +11,6 @@ import type { NeededFile } from "../../properties/results/run-inputs.ts";
 import type { RunResult } from "../../properties/results/run-result.ts";
 import { resolveScenario, type Scenario } from "../../scenarios/engine/scenario.ts";
 import type { RecordedLog } from "../../sim/client/request-log/recorded-log.ts";
-import { toReleasedKeys } from "../../sim/parts/settings/resolve-aliases.ts";
 import { filePath, isCodeFile } from "../catalog/user-scenario/path.ts";
 import { listSourceFiles } from "../catalog/user-scenario/source-files.ts";
 import { between, count, listOf, objectSchema, oneOfThese, text } from "../files/file-schemas.ts";
@@ -88,12 +87,7 @@ export function collectInputs(
     ),
     faults,
   }));
-  const release = (settings: typeof client) => settings && toReleasedKeys("client", settings);
-  const clients = {
-    tenants: tenants?.map((each) => ({ ...each, client: release(each.client) })),
-    client: release(client),
-  };
-  return { ...inputs, drawn: { topology, workload, ...clients, duration, cases } };
+  return { ...inputs, drawn: { topology, workload, tenants, client, duration, cases } };
 }
 
 export const restoreLog = ({

@@ -14,7 +14,6 @@ import type { Placement } from "../../sim/kernel/topology.ts";
 import type { Value } from "../../sim/parts/requests/condition.ts";
 import type { ItemKey } from "../../sim/parts/requests/item-key.ts";
 import type { Done, RequestId } from "../../sim/parts/requests/operation.ts";
-import { indexSettingValues } from "../../sim/parts/settings/setting.ts";
 import type { Usage } from "../results/bills.ts";
 import type { SystemFacts } from "../results/case-facts.ts";
 import type { MessageGroup } from "../results/diagram-data.ts";
@@ -317,7 +316,9 @@ export const getSystemDriver = (system: System): Driver =>
 const knownValues = new WeakMap<System, SettingValues>();
 export const getSettingValues = (system: System): SettingValues =>
   knownValues.get(system) ??
-  knownValues.set(system, indexSettingValues(system.settings)).get(system)!;
+  knownValues
+    .set(system, Object.fromEntries(system.settings.map(({ name, value }) => [name, value])))
+    .get(system)!;
 
 export const getSystemTiming = (system: System): Timing => ({
   ...defaultTiming,

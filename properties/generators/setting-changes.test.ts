@@ -4,7 +4,7 @@ import { dynamodb } from "../../scenarios/systems/dynamodb.ts";
 import { findSettingValue } from "../../sim/parts/settings/setting.ts";
 import { settingChanges } from "./setting-changes.ts";
 
-const names = ["leaderLease", "maxAppendBatchSize", "eventualReadsAtLeader", "handOver"];
+const names = ["leaderLease", "maxAppendBatchSize", "eventualReadsAtLeader", "leadershipTransfer"];
 
 test("overrides are strings that the system accepts, within the scale factors", (t) => {
   const system = dynamodb();

@@ -1,5 +1,6 @@
 /** Metrics as plain numbers in base units, for the library and for bounds. */
 
+import { getSystemFamily } from "../../sim/kernel/system-family.ts";
 import type { Measure, Measures } from "../results/measure.ts";
 import type { MetricRecord } from "../results/metric-records/metric-record.ts";
 import type { Metrics } from "../results/metric-records/metric-records.ts";
@@ -29,7 +30,8 @@ export function toBaseUnit(measure: Measure): Measure {
 }
 
 export const hasMetric = ({ system, features }: MetricScope, { systems, needs }: MetricRecord) =>
-  (systems?.includes(system) ?? true) && (needs === undefined || features.includes(needs));
+  (systems?.includes(getSystemFamily(system)) ?? true) &&
+  (needs === undefined || features.includes(needs));
 
 /** Also finds a metric that the run reports under other names, or omits while it is 0. */
 export function findMeasure(

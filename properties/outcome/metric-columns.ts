@@ -1,6 +1,7 @@
 /** The scorecard's columns for the metrics and checks that a scenario or a flag names. */
 
 import { minOutage } from "../../sim/client/outage-attempts.ts";
+import { getSystemFamily } from "../../sim/kernel/system-family.ts";
 import { getBounds, getOutageScale, isPrecise } from "../metrics/bounds.ts";
 import { findMetricRecord, formatMetric, getMetricLabel } from "../metrics/metric-labels.ts";
 import { findLeadLabel, getCheckLabel } from "../results/lead.ts";
@@ -58,7 +59,7 @@ function describeValue(
   // A system omits a metric of errors that is 0, so show that if another case of the system reports it.
   const { harmfulAbove, isZeroIfAbsent } = findMetricRecord(name) ?? {};
   const unit = cases
-    .filter((each) => each.system === result.system)
+    .filter((each) => getSystemFamily(each.system) === getSystemFamily(result.system))
     .map((each) => each.measures[name]?.unit)
     .find((each) => each === "count" || (each === "share" && isZeroIfAbsent && metrics.requests));
   return unit && harmfulAbove === 0 ? describeMeasure(name, { value: 0, unit }) : undefined;

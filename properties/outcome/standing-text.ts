@@ -1,6 +1,5 @@
 /** The wording of results that the system does not guarantee, or that rest on an assumption. */
 
-import { toStandardSettings } from "../../sim/parts/settings/setting.ts";
 import type { CaseResult, PropertyResult } from "../results/run-result.ts";
 import { findAssumedLag } from "./lag-text.ts";
 
@@ -13,7 +12,7 @@ export function describeAssumption(
 ): string | undefined {
   const names = facts && metric && findAssumedLag(facts, metric);
   if (!names) return undefined;
-  const values = toStandardSettings(settings)
+  const values = settings
     .filter(({ name }) => names.includes(name))
     .map(({ name, value }) => `${name}=${value}`);
   return `the delay is assumed (${values.join(", ")})`;

@@ -118,8 +118,6 @@ export interface ComparedSetup {
   readonly reads?: string;
   /** The system and client settings that differ from their defaults. */
   readonly settings: Readonly<Record<string, string>>;
-  /** The two fields with the standard names of settings. They themselves have the released names. */
-  readonly standard?: Pick<ComparedSetup, "settings" | "writeSetting">;
   /** The faults, with this system's machine names. */
   readonly faults: readonly FaultBand[];
   /** How the column departs from the scenario, as lowercase phrases. */

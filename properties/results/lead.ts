@@ -1,5 +1,7 @@
 /** The choice of the picture that opens a report, and of the cases that its headline is about. */
 
+import { getSystemFamily } from "../../sim/kernel/system-family.ts";
+
 export const leadPictures = [
   "animation",
   "availability",
@@ -59,8 +61,11 @@ export function getCaseLabel(
   if (ownLabel !== undefined) return ownLabel;
   const shortName = name.startsWith(`${system}, `) ? name.slice(system.length + 2) : name;
   const label = findLeadLabel(lead, name) ?? findLeadLabel(lead, shortName);
-  const namesSystem = shortName.toLowerCase().split(/\W/).includes(system);
-  return label ?? (namesSystem || cases.every((each) => each.system === system) ? shortName : name);
+  const family = getSystemFamily(system);
+  const words = shortName.toLowerCase().split(/\W/);
+  const namesSystem = words.includes(system) || words.includes(family);
+  const isOnlyFamily = cases.every((each) => getSystemFamily(each.system) === family);
+  return label ?? (namesSystem || isOnlyFamily ? shortName : name);
 }
 
 interface CaseChecks {

@@ -36,9 +36,7 @@ export function describeSetup({
   const { machines, writes, reads, notes } = setup;
   const zones = Object.entries(machines);
   const total = zones.reduce((sum, [, count]) => sum + count, 0);
-  const settings = Object.entries((setup.standard ?? setup).settings).map(
-    ([name, value]) => `${name}=${value}`,
-  );
+  const settings = Object.entries(setup.settings).map(([name, value]) => `${name}=${value}`);
   const parts = [
     `${countOf(total, "node")} (${zones.map(([zone, count]) => `${zone}: ${count}`).join(", ")})`,
     ...(writes === undefined ? [] : [`writes at ${writes}`]),

@@ -197,7 +197,7 @@ function listSacrifices(result: MeasuredCase): readonly (string | undefined)[] {
 const maxSettingsLength = 30;
 
 export function describeLevels({ name, setup }: ComparedSystem): string | undefined {
-  const { writes, reads, writeSetting = "writes" } = { ...setup, ...setup?.standard };
+  const { writes, reads, writeSetting = "writes" } = setup ?? {};
   if (writes === undefined) return reads === undefined ? name.split(/:(.*)/s)[1] : `${reads} reads`;
   if (reads === undefined) return `${writeSetting}=${writes}`;
   return writes === reads ? `${writes} writes and reads` : `${writes} writes, ${reads} reads`;
@@ -205,7 +205,7 @@ export function describeLevels({ name, setup }: ComparedSystem): string | undefi
 
 function describeSettings(system: ComparedSystem): string {
   const { setup } = system;
-  const { settings = {}, writeSetting } = setup?.standard ?? setup ?? {};
+  const { settings = {}, writeSetting } = setup ?? {};
   const changed = Object.entries(settings)
     .filter(([setting]) => setting !== writeSetting)
     .map(([setting, value]) => `${setting}=${value}`);

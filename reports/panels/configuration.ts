@@ -73,7 +73,7 @@ function renderCollapsedSettings(system: string, settings: readonly SettingUsed[
 
 const renderSettingTable = (settings: readonly SettingUsed[]): Markup =>
   markup`<div class="wide" tabindex="0"><table class="settings"><thead><tr><th scope="col">Setting</th><th scope="col" class="number">Value</th><th scope="col">Unit</th><th scope="col">Meaning</th><th scope="col">Source</th></tr></thead><tbody>
-${settings.map((each) => renderSettingRow({ ...each, name: each.standardName ?? each.name, value: each.standardValue ?? each.value }))}</tbody></table></div>
+${settings.map(renderSettingRow)}</tbody></table></div>
 `;
 
 const renderSettingRow = ({ name, value, unit, isDefault, meaning, source }: SettingUsed): Markup =>

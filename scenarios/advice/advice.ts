@@ -137,7 +137,8 @@ export function adviseOnCapacity(options: AdviceOptions): CapacityAdvice {
     skipsLatency: true,
     onTrial: true,
   });
-  const { maxThrottled, onTrial, skipsLatency, ...rest } = options;
+  const { maxThrottled, onTrial, skipsLatency, ...given } = options;
+  const rest = { ...given, settings: resolveAliases("dynamodb", given.settings) };
   // A plan models only global admission control. The event simulation tests the other kinds.
   const { admission = "gac", ...settings } = rest.settings ?? {};
   const isSimulated = admission !== "gac";
@@ -289,8 +290,8 @@ function runWorstMoment(
     seed,
     settings: {
       "topology.placement": placement,
-      ...resolveAliases("dynamodb", settings),
-      ...resolveAliases("dynamodb", moment.changes),
+      ...settings,
+      ...moment.changes,
     },
     mode: "fast",
     record: false,

@@ -4,7 +4,6 @@
  */
 
 import type { CapacityPlan } from "../../properties/capacity/capacity-plan.ts";
-import { resolveAliases } from "../../sim/parts/settings/resolve-aliases.ts";
 import { countText, plainText } from "../../sim/parts/text/number-text.ts";
 import type { Planner } from "../capacity/plan/plan.ts";
 import { isJob } from "../engine/overrides/rate-schedule.ts";
@@ -99,7 +98,7 @@ const delayScaling =
     planner({
       ...options,
       settings: {
-        ...resolveAliases("dynamodb", settings),
+        ...settings,
         capacityUpdateDelay: `${config.capacityUpdateDelay + config.scalingPeriod}us`,
       },
     });

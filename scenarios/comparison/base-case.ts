@@ -2,12 +2,11 @@
 
 import { getSettingValues } from "../../properties/contracts/system-checks.ts";
 import { type Workload, withDefaultTable } from "../../sim/client/workload/workload.ts";
-import { toStandardSettings } from "../../sim/parts/settings/setting.ts";
+import { getSystemFamily } from "../../sim/kernel/system-family.ts";
 import { decideExpectation } from "../engine/overrides/expectation-rule.ts";
 import { isOwn } from "../engine/overrides/own-expectations.ts";
 import { isSound } from "../engine/overrides/under-random-faults.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
-import { getComparisonProfile } from "../systems/registry/databases.ts";
 
 /** True if each case is a column with its own workload and faults. */
 export const hasOwnCases = ({ file, isDemonstration }: Scenario): boolean =>
@@ -29,7 +28,7 @@ export function findBaseCase(scenario: Scenario): Case {
 }
 
 const listTunedSettings = ({ system }: Case): readonly string[] =>
-  toStandardSettings(system.settings)
+  system.settings
     .filter(({ name, isDefault }) => !isDefault && name !== "firstLeader")
     .map(({ name, value }) => `${name}=${value}`);
 
@@ -96,11 +95,11 @@ export function listMovedRequirements(
 ): Case["expect"] {
   const base = findBaseCase(scenario);
   const describeFaults = ({ faults = scenario.faults }: Case) => JSON.stringify(faults);
+  const isSameFamily = ({ system }: Case) => getSystemFamily(system.name) === getSystemFamily(name);
   const peer = scenario.cases.find(
-    (each) =>
-      each.system.name === name && isSound(each) && describeFaults(each) === describeFaults(base),
+    (each) => isSameFamily(each) && isSound(each) && describeFaults(each) === describeFaults(base),
   );
-  const hasPeer = peer && scenario.isDemonstration && name !== base.system.name;
+  const hasPeer = peer && scenario.isDemonstration && !isSameFamily(base);
   const required = [...base.expect, ...(hasPeer ? peer.expect : [])].filter(
     (each) => decideExpectation(each, "system") === "required",
   );
@@ -155,10 +154,8 @@ export function describeIgnoredCases(scenario: Scenario): readonly string[] {
   }
   if (hasOwnSetup(scenario)) {
     const setup = scenario.cases.length > 1 && base.name ? `case "${base.name}"` : "setup";
-    const { productSetting = "" } = getComparisonProfile(base.system);
-    const product = getSettingValues(base.system)[productSetting] ?? base.system.name;
     return [
-      `only ${product} has the settings of the scenario's ${setup}; other databases have their defaults`,
+      `only ${base.system.name} has the settings of the scenario's ${setup}; other databases have their defaults`,
     ];
   }
   const tuned = listTunedSettings(base);

@@ -21,7 +21,6 @@ import type { CaseResult } from "../../properties/results/run-result.ts";
 import type { CaseSample } from "../../properties/results/study-result.ts";
 import { sampleCase } from "../../properties/study/sample.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
-import { hasName, toStandardSettings } from "../../sim/parts/settings/setting.ts";
 import { countOf, lengthText } from "../../sim/parts/text/number-text.ts";
 import type { Progress } from "../engine/run.ts";
 import { describeFaultBands } from "../engine/runner/evaluate/fault-bands.ts";
@@ -219,18 +218,11 @@ function describeSetup(
         !driverDefaults.some((each) => each.name === name && each.value === value),
     ),
   ];
-  const { writeLevelSetting = "" } = level.writes === undefined ? {} : getComparisonProfile(system);
-  const writeSetting = system.settings.find((each) => hasName(each, writeLevelSetting))?.name;
-  const toRecord = (settings: typeof changed) =>
-    Object.fromEntries(settings.map(({ name, value }) => [name, value]));
+  const writeSetting = level.writes && getComparisonProfile(system).writeLevelSetting;
   return {
     machines: Object.fromEntries(machines),
-    settings: toRecord(changed),
+    settings: Object.fromEntries(changed.map(({ name, value }) => [name, value])),
     ...(writeSetting && { writeSetting }),
-    standard: {
-      settings: toRecord(toStandardSettings(changed)),
-      ...(writeSetting && { writeSetting: writeLevelSetting }),
-    },
     faults: describeFaultBands(assembled),
   };
 }

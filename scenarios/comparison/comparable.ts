@@ -1,5 +1,6 @@
 /** Decides whether a scenario's requests and faults apply to more than one database. */
 
+import { getSystemFamily } from "../../sim/kernel/system-family.ts";
 import type { Case, Scenario, Tenant } from "../engine/scenario.ts";
 import { listedSystems } from "../systems/registry/databases.ts";
 
@@ -11,7 +12,7 @@ import { listedSystems } from "../systems/registry/databases.ts";
 export function explainNotComparable(scenario: Scenario): string | undefined {
   const { cases, workload, tenants, isDemonstration, compared } = scenario;
   if (compared !== undefined) return undefined;
-  const names = [...new Set(cases.map(({ system }) => system.name))];
+  const names = [...new Set(cases.map(({ system }) => getSystemFamily(system.name)))];
   const listedNames = names.filter((name) => listedSystems.some((listed) => listed.name === name));
   if (listedNames.length > 1) return undefined;
   // A user may compare a protocol of their own.

@@ -6,6 +6,7 @@
 import type { ComparedSystem, Comparison } from "../../properties/results/comparison-result.ts";
 import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
 import type { System } from "../../sim/kernel/system.ts";
+import { getSystemFamily } from "../../sim/kernel/system-family.ts";
 import type { Duration } from "../../sim/kernel/time.ts";
 import { type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";
 import type { Progress } from "../engine/run.ts";
@@ -240,7 +241,8 @@ export function listTimedSystems(
   { references = [] }: Pick<CompareOptions, "references">,
 ): readonly System[] {
   const compared = columns.map(({ system }) => system);
-  const isAbsent = ({ name }: System) => !compared.some((system) => system.name === name);
+  const isAbsent = ({ name }: System) =>
+    !compared.some((system) => getSystemFamily(system.name) === getSystemFamily(name));
   return [...compared, ...references.filter(isAbsent)];
 }
 

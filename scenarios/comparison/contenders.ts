@@ -8,6 +8,7 @@ import {
   underTest,
 } from "../../properties/contracts/system-checks.ts";
 import type { System } from "../../sim/kernel/system.ts";
+import { getSystemFamily } from "../../sim/kernel/system-family.ts";
 import { didYouMean } from "../../sim/parts/text/nearest.ts";
 import { isSound } from "../engine/overrides/under-random-faults.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
@@ -20,8 +21,8 @@ import {
 } from "../systems/registry/consistency-level.ts";
 import type { ListedSystem } from "../systems/registry/database-entry.ts";
 import {
+  findDatabase,
   findListedSystem,
-  getComparisonProfile,
   listedSystems,
   singlePartitionName,
   systemNames,
@@ -85,7 +86,9 @@ export async function loadContenders(
       contenders.push(...(await selectCases(scenario, spec, listed)));
       continue;
     }
-    const contender = await loadSystem(scenario, listed);
+    const loaded = await loadSystem(scenario, listed);
+    // The list of all databases has families, and a column is named after the product that runs.
+    const contender = specs ? loaded : { ...loaded, name: loaded.system.name };
     const levels = level === undefined ? defaultLevels(listed) : [level];
     // A case from a scenario file already has the level that the user chose.
     const keepsLevel = level === undefined && contender.ownCase?.column !== undefined;
@@ -193,20 +196,20 @@ async function loadSystem(scenario: Scenario, listed: ListedSystem): Promise<Con
 
 /** Whether a case runs the named system. "postgres" excludes MySQL; "relational" matches both. */
 function isCaseOf(scenario: Scenario, own: Case, name: string, system: System): boolean {
-  if (own.system.name !== system.name) return false;
+  const family = getSystemFamily(system.name);
+  if (getSystemFamily(own.system.name) !== family) return false;
   const isSingleGroup = getSystemDriver(own.system).ignoresSortKeys === true;
   if (name === singlePartitionName) return isSingleGroup;
   // In a program, `dynamodb()` is the user's own setup. A file calls it `dynamodb-partition`.
-  if (name === system.name) return !isSingleGroup || scenario.cases[0]?.column === undefined;
-  const { productSetting = "" } = getComparisonProfile(system);
-  return getSettingValues(own.system)[productSetting] === getSettingValues(system)[productSetting];
+  if (name === family) return !isSingleGroup || scenario.cases[0]?.column === undefined;
+  return own.system.name === system.name;
 }
 
 function listCustomSystems(scenario: Scenario): readonly ListedSystem[] {
   const custom = new Map<string, ListedSystem>();
   for (const { system } of scenario.cases.filter(isSound)) {
     const { name } = system;
-    if (listedSystems.some((listed) => listed.name === name) || custom.has(name)) continue;
+    if (findDatabase(name) || custom.has(name)) continue;
     custom.set(name, { name, load: async () => toSystemUnderTest(system) });
   }
   return [...custom.values()];

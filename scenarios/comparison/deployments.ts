@@ -5,6 +5,7 @@
 
 import type { SystemUnderTest } from "../../properties/contracts/system-checks.ts";
 import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
+import { getSystemFamily } from "../../sim/kernel/system-family.ts";
 import { hasName } from "../../sim/parts/settings/setting.ts";
 import type { DeployedTable } from "../engine/described-table.ts";
 import { resolveClientOverrides } from "../engine/runner/prepare/client-settings.ts";
@@ -60,7 +61,10 @@ export async function deploySystem(
   // The file's replication, leader and member options apply to every system that has them.
   const { system } = deployed;
   const topologySettings = fileDefaults.layout
-    .filter(({ systems, name }) => systems.includes(system.name) && hasSetting(system, name))
+    .filter(
+      ({ systems, name }) =>
+        systems.includes(getSystemFamily(system.name)) && hasSetting(system, name),
+    )
     .map(({ name, value }) => [name, value]);
   const configure = (defaults = {}) =>
     system.with({ ...defaults, ...Object.fromEntries(topologySettings) });

@@ -17,7 +17,7 @@ export function markIdenticalColumns(
       label: name,
       fingerprint,
       results: figures,
-      settings: setup?.standard?.settings ?? {},
+      settings: setup?.settings ?? {},
       source: sources[index],
     })),
   );

@@ -9,7 +9,7 @@ import { portScenario } from "./port-scenario.ts";
 test("a ported scenario has the system's machine names and the requested levels", async (t) => {
   const { cases, faults, workload } = await portScenario(leaderCrash, "cassandra:ALL+ONE");
   t.is(cases.length, 1);
-  t.is(getSettingValues(cases[0]!.system).writes, "ALL");
+  t.is(getSettingValues(cases[0]!.system).writeConsistency, "ALL");
   t.like(workload, { reads: "ONE", writeConsistency: "ALL" });
   t.deepEqual(
     [...new Set(cases[0]!.modified!.dropped.map(({ cause }) => cause))],
@@ -31,7 +31,7 @@ test("a system that cannot run the workload is rejected with the reason", async 
 });
 
 test("a ported run checks the system's own guarantees [slow]", async (t) => {
-  const ported = await portScenario(leaderCrash, "relational:on");
+  const ported = await portScenario(leaderCrash, "postgres:on");
   const { result } = runScenario(ported, {
     seed: 7,
     mode: "fast",

@@ -1,16 +1,34 @@
 /** Distributes `--set` values among the contenders of a comparison, which are its databases. */
 
-import { getSettingValues } from "../../properties/contracts/system-checks.ts";
+import { getSystemFamily } from "../../sim/kernel/system-family.ts";
 import { didYouMean } from "../../sim/parts/text/nearest.ts";
+import { resolveSettingNames } from "../engine/overrides/setting-names.ts";
 import { listAllSettings } from "../engine/runner/prepare/client-settings.ts";
-import {
-  getComparisonProfile,
-  listedSystems,
-  singlePartitionName,
-  systemNames,
-} from "../systems/registry/databases.ts";
+import type { Scenario } from "../engine/scenario.ts";
+import { getComparisonProfile, systemNames } from "../systems/registry/databases.ts";
 import { suggestSetting } from "../systems/registry/setting-hint.ts";
 import type { Contender } from "./contenders.ts";
+
+/** Like `resolveSettingNames`, for names that may start with a system. */
+export function resolveComparedNames(
+  contenders: readonly Contender[],
+  changes: Readonly<Record<string, string>>,
+  file: Scenario["file"],
+): Readonly<Record<string, string>> {
+  const prefixes = [...systemNames, ...contenders.map(getBaseName)];
+  const findPrefix = (text: string) => prefixes.find((each) => text.startsWith(`${each}.`));
+  const entries = [...new Set(Object.keys(changes).map(findPrefix))].flatMap((prefix) => {
+    const own = Object.entries(changes)
+      .filter(([text]) => findPrefix(text) === prefix)
+      .map(([text, value]) => [removePrefix(text, prefix), value]);
+    const cases = contenders.filter((each) => prefix === undefined || isNamed(each, prefix));
+    const owner = { cases, ...(file && prefix === undefined && { file }) };
+    return Object.entries(resolveSettingNames(Object.fromEntries(own), owner)).map(
+      ([name, value]) => [prefix === undefined ? name : `${prefix}.${name}`, value],
+    );
+  });
+  return Object.fromEntries(entries);
+}
 
 /**
  * Adds each change to the contenders that it names. "cassandra.numTokens" goes to one database, and
@@ -57,25 +75,19 @@ const removePrefix = (text: string, prefix: string | undefined): string =>
 
 const getBaseName = ({ name }: Contender): string => name.replace(/:.*/s, "");
 
-/** Whether the prefix names this contender. "postgres" also matches "relational" on PostgreSQL. */
+/** Whether the prefix names this contender. "relational" names both PostgreSQL and MySQL. */
 function isNamed(contender: Contender, prefix: string): boolean {
-  const { system } = contender;
-  if (prefix === system.name || prefix === getBaseName(contender)) return true;
-  const { aliases = {} } = listedSystems.find(({ name }) => name === system.name) ?? {};
-  const settings = getSettingValues(system);
-  return (
-    prefix !== singlePartitionName &&
-    Object.hasOwn(aliases, prefix) &&
-    Object.entries(aliases[prefix]!).every(([name, value]) => settings[name] === value)
-  );
+  const { name } = contender.system;
+  if (prefix === "postgresql") return name === "postgres";
+  return [name, getSystemFamily(name), getBaseName(contender)].includes(prefix);
 }
 
 /** Maps each accepted name, including the database's own names, to the setting's name. */
 function mapSettingNames({ system }: Contender): ReadonlyMap<string, string> {
   return new Map([
     ["bug", "bug"],
-    ...listAllSettings(system).flatMap(({ name, alias = name, native = [] }) =>
-      [name, alias, ...native].map((each) => [each, name] as const),
+    ...listAllSettings(system).flatMap(({ name, native = [] }) =>
+      [name, ...native].map((each) => [each, name] as const),
     ),
   ]);
 }
@@ -109,7 +121,7 @@ function rejectContradiction(contender: Contender, setting: string, text: string
     ...Object.keys(settings).map((each) => mapSettingNames(contender).get(each)),
     ...(level.writes === undefined ? [] : [writeLevelSetting]),
     ...(level.reads === undefined ? [] : [readLevelSetting, "eventualReadLevel"]),
-    ...(getBaseName(contender) === system.name ? [] : [productSetting]),
+    ...(getBaseName(contender) === getSystemFamily(system.name) ? [] : [productSetting]),
   ];
   if (!fixedByHeading.includes(setting)) return;
   throw new RangeError(

@@ -7,6 +7,7 @@ import {
 } from "../../sim/client/workload/default-reads.ts";
 import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
+import { getSystemFamily } from "../../sim/kernel/system-family.ts";
 import { canonicalText } from "../../sim/kernel/trace/canonical-text.ts";
 import { Fingerprint } from "../../sim/kernel/trace/fingerprint.ts";
 import { mapWorkloads } from "../engine/overrides/map-workloads.ts";
@@ -142,4 +143,6 @@ export const identifySentRequests = (operations: readonly ScriptOperation[]) =>
   );
 
 export const findCaseForSystem = (scenario: Scenario, name: string): Case | undefined =>
-  listOwnCases(scenario).find(({ system }) => system.name === name);
+  listOwnCases(scenario).find(
+    ({ system }) => getSystemFamily(system.name) === getSystemFamily(name),
+  );

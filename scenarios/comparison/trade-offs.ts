@@ -13,7 +13,7 @@ import { type Duration, seconds } from "../../sim/kernel/time.ts";
 import { withFixedLeaders } from "../engine/placement.ts";
 import type { Scenario } from "../engine/scenario.ts";
 import type { Script } from "../engine/shrinking/script.ts";
-import { listedSystems } from "../systems/registry/databases.ts";
+import { findDatabase } from "../systems/registry/databases.ts";
 import { singleCopy } from "../systems/single-copy.ts";
 import { findBaseCase, findLeaderZone, mapBaseCase, withoutColumnLevels } from "./base-case.ts";
 import { setUpColumn } from "./column.ts";
@@ -100,7 +100,7 @@ function combineRuns(
     baseline: server.figures,
     ...(duringPartition.unchecked && { unchecked: duringPartition.unchecked }),
     systems: contenders.map(({ name, system }, index): TradeOff => {
-      const listed = listedSystems.find((each) => each.name === system.name);
+      const listed = findDatabase(system.name);
       return {
         name,
         inCut: duringPartition.systems[index]!,

@@ -79,9 +79,13 @@ export function estimateRunSize({ clientGroups, deployment, phases, system }: Pl
 }
 
 function estimateIdleEvents({ settings }: System, servers: number, length: number): number {
-  // A user's protocol may have a setting with the released name.
+  // A user's protocol may have a setting with the shorter name.
   const heartbeat =
-    parseDuration(findSettingValue(settings, "heartbeat") ?? "") || typicalHeartbeat;
+    parseDuration(
+      findSettingValue(settings, "leaderHeartbeatInterval") ??
+        findSettingValue(settings, "heartbeat") ??
+        "",
+    ) || typicalHeartbeat;
   return (servers * eventsPerHeartbeat * length) / heartbeat;
 }
 

@@ -16,6 +16,7 @@ import type { Scratch } from "../../sim/kernel/scratch.ts";
 import type { Trace } from "../../sim/kernel/trace/trace.ts";
 import { type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";
 import { listRunControls } from "./overrides/controls.ts";
+import { resolveSettingNames } from "./overrides/setting-names.ts";
 import { probePlacements } from "./placement.ts";
 import { testCauses } from "./runner/cause-reruns.ts";
 import { buildResult } from "./runner/combine-results.ts";
@@ -155,7 +156,7 @@ export function planRun(
   observe: (assembled: Assembled) => readonly Observer[] = () => [],
 ): RunPlan {
   validateOptions("runScenario", options, optionKeys);
-  const input = { ...options, changes: options.settings ?? {} };
+  const input = { ...options, changes: resolveSettingNames(options.settings ?? {}, scenario) };
   const probeLimit = options.probeLimit ?? options.maxEvents;
   const cases = prepare(scenario, {
     ...input,

@@ -58,8 +58,7 @@ export async function listColumns(
   isBuiltIn = false,
 ) {
   const document = parseScenarioDocument(content.text, content.name);
-  const changes = expandControls(named, readControlTargets(document));
-  const edits = selectPaths(changes);
+  const edits = selectPaths(named, { controls: readControlTargets(document) });
   const { omitted = [], isDemonstration, file, ...parsed } = await parseContent(content, edits);
   const cases = parsed.cases.map((each) =>
     isBuiltIn ? { ...each, expect: each.expect.map(markBuiltIn) } : each,
@@ -73,12 +72,14 @@ export async function listColumns(
       fileCase,
     })),
   );
-  const given = Object.entries(changes).filter(([name]) => !isPath(name));
+  const given = Object.entries(expandControls(named, file?.controls)).filter(
+    ([name]) => !isPath(name),
+  );
   const configured = cases.map((each) => ({
     name: each.name,
     settings: listCaseSettings(each).map((setting) => {
       const [, value] = given.find(([name]) => hasName(setting, name)) ?? [];
-      return value === undefined ? setting : { ...setting, value, standardValue: value };
+      return value === undefined ? setting : { ...setting, value };
     }),
   }));
   const columns = cases.flatMap((each, index): MatrixColumn[] => {
@@ -140,7 +141,7 @@ export async function listColumns(
     };
     // A name, which results refer to, may describe a value that has changed.
     const label =
-      Object.keys(changes).length > 0 &&
+      Object.keys(named).length > 0 &&
       each.label &&
       fillLabel(each.label, (it) => findValue(it, file!.controls, configured, configured[index]));
     const name = label || (each.column?.name ?? each.name ?? own.system);

@@ -34,7 +34,7 @@ export function fuzz(target: string | CustomTarget, options: FuzzOptions = {}): 
       );
   const search = new SeedSearch(scenario, seeds);
   if (!isNamed && "cases" in target)
-    search.unused.addScenario(target).addVariation(target, collectSettings(options));
+    search.unused.addScenario(target).addVariation(target, collectSettings(scenario, options));
   const runs = search.run((seed) => {
     const replay = `fuzz(${isNamed ? `"${target}"` : "target"}, ${JSON.stringify({ ...options, seeds: [seed] })})`;
     try {

@@ -3,6 +3,7 @@
 import { formatExactDuration } from "../../sim/faults/fault-formatting.ts";
 import { hasName } from "../../sim/parts/settings/setting.ts";
 import { expandControls } from "../engine/overrides/controls.ts";
+import { resolveSettingName } from "../engine/overrides/setting-names.ts";
 import { isPath } from "../engine/overrides/variants.ts";
 import type { Scenario } from "../engine/scenario.ts";
 import { asObject, isObject } from "../inputs/parsing.ts";
@@ -31,7 +32,11 @@ export function writeControlValues(
     if (isPath(name)) return [name, ...listReplacedPaths(document, name)];
     // A flag replaces a setting in every case and system, under any of its names.
     const own = written.filter((each) =>
-      settings.some((setting) => hasName(setting, name) && hasName(setting, each.name)),
+      settings.some(
+        (setting) =>
+          hasName(setting, name) &&
+          cases.some(({ system }) => hasName(setting, resolveSettingName(system, each.name))),
+      ),
     );
     const shared = name.startsWith("client.") ? name : `settings.${name}`;
     return [...own.map(({ path }) => path), ...(own.some((it) => it.isShared) ? [] : [shared])];

@@ -10,6 +10,7 @@ import {
   isSameValue,
   valuePlaceholder,
 } from "../engine/overrides/controls.ts";
+import { findSettingName } from "../engine/overrides/setting-names.ts";
 import { isPath, selectPaths } from "../engine/overrides/variants.ts";
 import {
   listAllSettings,
@@ -142,10 +143,12 @@ function readLabel(entry: Entry, controls: readonly Control[], cases: readonly C
     entry.expected("placeholders such as {NAME} or {NAME as NOUN}");
   const settings = cases.flatMap(listCaseSettings);
   const names = [...controls, ...settings].map(({ name }) => name);
-  for (const [, name = ""] of text.matchAll(valuePlaceholder))
+  return text.replaceAll(valuePlaceholder, (placeholder, written: string) => {
+    const name = names.includes(written) ? written : findSettingName(cases, written);
     if (!names.includes(name) && !settings.some((each) => hasName(each, name)))
       entry.fail(`unknown control or setting "${name}"${didYouMean(name, [...new Set(names)])}`);
-  return text;
+    return placeholder.replace(written, name);
+  });
 }
 
 /** One version of a file, before or after its edits. */
@@ -215,9 +218,10 @@ function readTarget(entry: Entry, context: ControlContext) {
   if (name === "bug" || /(^|\.)expect(\.|$)/.test(name))
     entry.fail(`a control changes the setup, and ${name} is not part of it`);
   if (!isPath(name) || /^(settings|client)\./.test(path)) {
-    const setting = path.replace(/^settings\./, "");
     const all = isPath(name) ? listOriginalCases() : cases;
-    const settings = (index === undefined ? all : [all[index]!]).flatMap(listCaseSettings);
+    const owners = index === undefined ? all : [all[index]!];
+    const setting = findSettingName(owners, path.replace(/^settings\./, ""));
+    const settings = owners.flatMap(listCaseSettings);
     const names = [...new Set(settings.map((each) => each.name))];
     const own = findSettingValue(settings, setting);
     if (own === undefined) {
@@ -227,7 +231,7 @@ function readTarget(entry: Entry, context: ControlContext) {
         `this control has no effect, because the system has no setting "${setting}"${nearest ? `: did you mean ${nearest}?` : ""}`;
       onNote({ position: entry.describe(""), describe });
     }
-    return { own, target: { name, caseName, setting } };
+    return { own, target: { name: isPath(name) ? name : setting, caseName, setting } };
   }
   const lookUp = ({ data, caseKeys }: FileVersion): string | undefined => {
     const steps = index === undefined ? path : path.replace(/^system\b/, "systems.0");

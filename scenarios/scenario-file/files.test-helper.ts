@@ -93,7 +93,7 @@ export const inconsistentFiles: readonly (readonly [text: string, error: string]
   ],
   [
     "systems: [cassandra:ONE]\nsettings: {writes: ALL}",
-    "2:20: writes contradicts the level of cassandra:ONE",
+    "2:20: writeConsistency contradicts the level of cassandra:ONE",
   ],
   [
     "systems: [postgres]\nsettings: {engine: mysql}",
@@ -145,7 +145,7 @@ export const inconsistentFiles: readonly (readonly [text: string, error: string]
   [`${cassandra}topology: {roundTrip: {a/d: 9ms}}`, '2:24: unknown zone "d"'],
   [
     `${cassandra}topology: {replicationFactor: 2}\nsettings: {copies: 3}`,
-    "3:12: copies is already set by replicationFactor",
+    "3:12: replicationFactor is already set by replicationFactor",
   ],
   [
     `${cassandra}topology: {zones: {a: 60, b: 60}}`,

@@ -6,9 +6,11 @@ import { toStandardCheck } from "../../properties/results/check-aliases.ts";
 import { hasName } from "../../sim/parts/settings/setting.ts";
 import { didYouMean } from "../../sim/parts/text/nearest.ts";
 import { type Control, findChoice, formatValue } from "../engine/overrides/controls.ts";
+import { findSettingName } from "../engine/overrides/setting-names.ts";
 import { type AnswerPart, about, type CaseFigures } from "../engine/runner/evaluate/answer.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
 import { isObject } from "../inputs/parsing.ts";
+import { toStandardSpec } from "../systems/registry/databases.ts";
 import type { FileCase } from "./cases.ts";
 import { listCaseSettings, phrases } from "./controls.ts";
 import type { Entry } from "./entry.ts";
@@ -93,6 +95,7 @@ function findCase(entry: Entry, heading: string, cases: readonly Case[]): string
   const headings = cases.map(({ column }) => column!.name);
   const { name, system } =
     cases[headings.indexOf(heading)] ??
+    cases[headings.indexOf(toStandardSpec(heading))] ??
     entry.fail(`unknown case "${heading}"${didYouMean(heading, headings)}`);
   if (name === undefined) return system.name;
   return name === heading ? name : `${system.name}, ${name}`;
@@ -192,7 +195,7 @@ function readValue(
   const toText = (value: string) =>
     formatValue((control && findChoice(control, value)?.word) ?? value, noun);
   if (target && !target.setting) return toText(target.value ?? control!.default);
-  const setting = target?.setting ?? name;
+  const setting = target?.setting ?? findSettingName(cases, name);
   const headings = cases
     .filter((each) => listCaseSettings(each).some((it) => hasName(it, setting)))
     .map(({ column }) => column!.name);

@@ -5,6 +5,7 @@ import { FaultError } from "../../sim/faults/fault-error.ts";
 import { Fingerprint } from "../../sim/kernel/trace/fingerprint.ts";
 import { defaultQuestion } from "../engine/default-question.ts";
 import { pathListers } from "../engine/overrides/edit-scenario.ts";
+import { resolveVariation } from "../engine/overrides/setting-names.ts";
 import type { ScenarioOrigin } from "../engine/overrides/variants.ts";
 import { prepare } from "../engine/runner/prepare/prepare.ts";
 import { type Case, type Scenario, scenario } from "../engine/scenario.ts";
@@ -137,7 +138,9 @@ export function readScenarioSource(
       (each, index) => readCase(each, modules[index]!).scenario.cases,
     );
   const onNote = demonstration ? (note: FileNote) => notes.push(note) : undefined;
-  const built = addControls(combined, source, edits, fileCases, readCases, onNote);
+  const given = addControls(combined, source, edits, fileCases, readCases, onNote);
+  const vary = fields.vary?.attempt(() => resolveVariation(given.file!.vary, given)) ?? {};
+  const built = { ...given, file: { ...given.file!, vary } };
   pathListers.set(built.file!, () => listEditablePaths(applyEdits(source.document, edits)));
   const cases = guardUnmodeledKeys(built.cases, notes);
   const read = { ...built, ...readPresentation(fields, built, fileCases), cases };

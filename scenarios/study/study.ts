@@ -7,6 +7,7 @@ import { validateOptions } from "../../sim/parts/settings/options.ts";
 import { editScenario } from "../engine/overrides/edit-scenario.ts";
 import { removeFaults } from "../engine/overrides/fault-replacement.ts";
 import { mergeIdenticalCases } from "../engine/overrides/merge-cases.ts";
+import { resolveVariation } from "../engine/overrides/setting-names.ts";
 import {
   formatValues,
   getFileVariation,
@@ -73,8 +74,11 @@ export async function runStudy(
   if (typeof seeds !== "number" && !(Array.isArray(seeds) && new Set(seeds).size === seeds.length))
     throw new RangeError("invalid seeds for study(): expected a count or a list of distinct seeds");
   const search = new SeedSearch(scenario, seeds);
-  const vary = toVariation(
-    options.vary ?? getFileVariation(scenario.file, collectSettings(options)),
+  const vary = resolveVariation(
+    toVariation(
+      options.vary ?? getFileVariation(scenario.file, collectSettings(scenario, options)),
+    ),
+    scenario,
   );
   validateValues(vary);
   const points = [];
@@ -120,7 +124,7 @@ function toVariation(vary: NonNullable<StudyOptions["vary"]>): Variation {
 }
 
 async function preparePoint(scenario: Scenario, variant: Variant, options: StudyOptions) {
-  const fixed = collectSettings(options);
+  const fixed = collectSettings(scenario, options);
   const settings = { ...fixed, ...variant.values };
   try {
     const changed = mapScenario(acceptScenario(await editScenario(scenario, settings)), (each) =>

@@ -40,7 +40,7 @@ for (const [system, timeout, attempts, retryOnUnknownOutcome] of [
     t.like(Object.fromEntries(shown.map(({ name, value }) => [name, value])), {
       "client.timeout": timeout,
       "client.attempts": attempts,
-      "client.retryUnknown": retryOnUnknownOutcome,
+      "client.retryOnUnknownOutcome": retryOnUnknownOutcome,
     });
     t.deepEqual(
       shown.filter(({ source, isDefault }) => /AWS|SDK|sdk/.test(source) || !isDefault),

@@ -5,7 +5,7 @@ import { mongodbChecks } from "../../properties/systems/mongodb/checks.ts";
 import type { System } from "../../sim/kernel/system.ts";
 import { omitUndefined } from "../../sim/parts/settings/omit-undefined.ts";
 import { acceptKeys, type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";
-import { acceptAliases } from "../../sim/parts/settings/resolve-aliases.ts";
+import { acceptAliases, resolveAliases } from "../../sim/parts/settings/resolve-aliases.ts";
 import { hasName } from "../../sim/parts/settings/setting.ts";
 import { mongodbDriver } from "../../sim/systems/mongodb/driver/driver.ts";
 import { settings } from "../../sim/systems/mongodb/settings.ts";
@@ -25,19 +25,26 @@ const optionKeys: OptionKeys<Options> = {
  */
 export function mongodb(options: Options = {}): SystemUnderTest {
   validateOptions("mongodb", options, optionKeys);
-  return withChecksAndDriver(createSystem(options), omitUndefined(options));
+  return withChecksAndDriver(
+    createSystem(options),
+    omitUndefined(resolveAliases("mongodb", options)),
+  );
 }
 
 /**
  * Rebuilds the driver whenever the settings change, because the guarantees depend on them.
  *
- * @param given has the settings that the user has chosen, under any of their names
+ * @param given has the settings that the user has chosen, possibly under their native names
  */
 function withChecksAndDriver(system: System, given: object): SystemUnderTest {
   const level = system.settings.find((each) => hasName(each, "strongReadLevel"))!;
   const hasChosenLevel = Object.keys(given).some((name) => hasName(level, name));
   return {
     ...underTest(system, mongodbChecks, mongodbDriver(system.settings, hasChosenLevel)),
-    with: (changes) => withChecksAndDriver(system.with(changes), { ...given, ...changes }),
+    with: (changes) =>
+      withChecksAndDriver(system.with(changes), {
+        ...given,
+        ...resolveAliases("mongodb", changes),
+      }),
   };
 }

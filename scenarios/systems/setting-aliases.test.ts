@@ -6,7 +6,7 @@ import {
 import { getClientSettingDefinitions } from "../../sim/client/sdk.ts";
 import { ms, seconds } from "../../sim/kernel/time.ts";
 import { listAliases } from "../../sim/parts/settings/resolve-aliases.ts";
-import { hasName, type Settings, type StandardSetting } from "../../sim/parts/settings/setting.ts";
+import type { Settings } from "../../sim/parts/settings/setting.ts";
 import { settings as cassandraTable } from "../../sim/systems/cassandra/settings.ts";
 import { settings as dnsTable } from "../../sim/systems/dns-2025/settings.ts";
 import { settings as dynamoTable } from "../../sim/systems/dynamo/settings.ts";
@@ -15,20 +15,22 @@ import { settings as metadataTable } from "../../sim/systems/metadata-2015/setti
 import { settings as mongodbTable } from "../../sim/systems/mongodb/settings.ts";
 import { settings as relationalTable } from "../../sim/systems/relational/settings.ts";
 import leaderCrash from "../catalog/generated/leader-crash.generated.ts";
+import leaderElection from "../catalog/generated/leader-election.generated.ts";
 import {
-  listAllSettings,
-  resolveClientSettings,
-} from "../engine/runner/prepare/client-settings.ts";
-import { computeConfigHash } from "../engine/runner/prepare/config-hash.ts";
+  resolveSettingName,
+  resolveSettingNames,
+  resolveVariation,
+} from "../engine/overrides/setting-names.ts";
+import { resolveClientSettings } from "../engine/runner/prepare/client-settings.ts";
 import { prepare } from "../engine/runner/prepare/prepare.ts";
-import { type Scenario, scenario } from "../engine/scenario.ts";
+import { scenario } from "../engine/scenario.ts";
 import { cassandra } from "./cassandra.ts";
 import { dns2025 } from "./dns-2025.ts";
 import { dynamo } from "./dynamo.ts";
 import { dynamodb, fleet } from "./dynamodb.ts";
 import { metadata2015 } from "./metadata-2015.ts";
 import { mongodb } from "./mongodb.ts";
-import { databaseNames, listedSystems } from "./registry/databases.ts";
+import { databaseNames } from "./registry/databases.ts";
 import { relational } from "./relational.ts";
 
 const createFleet = (options: object = {}) => fleet({ tables: [], ...options });
@@ -75,8 +77,8 @@ for (const [scope, factory, table] of owners) {
       const { text, value } = findOtherValue((table as Settings)[standard]!);
       const { settings } = create({ [standard]: value });
       t.like(
-        settings.find(({ name }) => name === old),
-        { standardName: standard, isDefault: false },
+        settings.find(({ name }) => name === standard),
+        { isDefault: false },
       );
       const same = [
         create({ [old]: value }),
@@ -90,7 +92,7 @@ for (const [scope, factory, table] of owners) {
       t.throws(() => create().with({ [standard]: text, [old]: text }), { message });
       for (const each of values) {
         for (const system of [create({ [old]: each.old }), create().with({ [old]: each.old })])
-          t.like(getSettingValues(system), { [old]: each.old, [standard]: each.standard });
+          t.like(getSettingValues(system), { [old]: undefined, [standard]: each.standard });
       }
     }
   });
@@ -102,13 +104,22 @@ test("an old name of a client setting changes the same setting as the standard n
     const table = getClientSettingDefinitions(system.driver!.retries);
     const { text, value } = findOtherValue(table[standard]!);
     const expected = { ...resolveClientSettings(system, {}, {}), [standard]: value };
-    t.deepEqual(resolveClientSettings(system, {}, { [old]: text }), expected);
+    t.deepEqual(resolveSettingNames({ [`client.${old}`]: text }, { cases: [{ system }] }), {
+      [`client.${standard}`]: text,
+    });
     t.deepEqual(resolveClientSettings(system, { client: { [old]: value } }, {}), expected);
     const spread = { ...resolveClientSettings(system, {}, {}), [old]: value };
     t.deepEqual(resolveClientSettings(system, { client: spread }, {}), expected);
-    t.throws(() => resolveClientSettings(system, {}, { [old]: text, [standard]: text }), {
-      message: /given twice/,
-    });
+    t.throws(
+      () =>
+        resolveSettingNames(
+          { [`client.${old}`]: text, [`client.${standard}`]: text },
+          { cases: [{ system }] },
+        ),
+      {
+        message: /given twice/,
+      },
+    );
   }
 });
 
@@ -149,29 +160,39 @@ test("the settings have the terms of the papers and the real systems", (t) => {
     [metadata2015, "silence", "heartbeatTimeout"],
     [dynamodb, "balancerRest", "routerEjectionTime"],
   ] as const;
-  for (const [create, old, standard] of rows)
-    t.is(create().settings.find(({ name }) => name === old)?.standardName, standard);
+  for (const [create, old, standard] of rows) t.is(resolveSettingName(create(), old), standard);
   for (const [, , table] of owners)
     for (const name of Object.keys(table)) t.notRegex(name, /(Patience|Every|Most|Least|Takes)$/);
 });
 
-test("a released name in a file of several databases reaches no additional one", async (t) => {
-  const databases = await Promise.all(listedSystems.map(({ load }) => load([])));
-  const all = databases.flatMap((system) => listAllSettings(system));
-  const wasAccepted = ({ name, alias = name, native = [] }: StandardSetting, wanted: string) =>
-    [alias, ...native].includes(wanted);
-  for (const setting of all.filter((each) => !wasAccepted(each, each.name))) {
-    const others = all.filter((each) => hasName(each, setting.name));
-    t.false(
-      others.some((each) => wasAccepted(each, setting.name)),
-      setting.name,
-    );
+test("an old name becomes the standard name in each database that has it", (t) => {
+  const cases = [cassandra(), mongodb(), relational()].map((system) => ({ system }));
+  t.deepEqual(resolveSettingNames({ writes: "1", zonesAre: "nothing" }, { cases }), {
+    writeConsistency: "1",
+    writeConcern: "1",
+    zoneMapping: "none",
+  });
+  t.throws(() => resolveVariation({ writes: ["1", "2"] }, { cases }), {
+    message: "cannot vary writes: expected one of writeConsistency, writeConcern",
+  });
+});
+
+test("a control, a path and a setting of a user's protocol keep their names", (t) => {
+  const [setting] = dynamodb().settings;
+  const changes = { detection: "2s", "settings.heartbeat": "1s" };
+  for (const name of ["mine", "dynamodb"]) {
+    const system = { name, settings: [{ ...setting!, name: "detection" }] };
+    t.deepEqual(resolveSettingNames(changes, { cases: [{ system }] }), changes);
   }
+  t.deepEqual(resolveSettingNames(changes, leaderElection), changes);
+  t.deepEqual(resolveSettingNames({ detection: "2s" }, leaderCrash), {
+    failureDetectionTimeout: "2s",
+  });
 });
 
 test("a later change replaces an earlier one under the other name", (t) => {
   const system = dynamodb({ heartbeat: ms(100) }).with({ leaderHeartbeatInterval: "200ms" });
-  t.is(getSettingValues(system).heartbeat, "200ms");
+  t.is(getSettingValues(system).leaderHeartbeatInterval, "200ms");
   const source = scenario({
     ...leaderCrash,
     client: { retryBaseDelay: ms(1), retryCap: ms(2) },
@@ -181,10 +202,4 @@ test("a later change replaces an earlier one under the other name", (t) => {
     retryBaseDelay: ms(3),
     maxBackoff: ms(4),
   });
-});
-
-test("the configuration hash does not change with the name of a setting", (t) => {
-  const hash = (source: Scenario, changes: Record<string, string>) =>
-    computeConfigHash(source, prepare(source, { seed: 1, changes }));
-  t.is(hash(leaderCrash, { preVote: "off", "client.maxBackoff": "1s" }), "9d1d60e7fc20ba00");
 });

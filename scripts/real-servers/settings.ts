@@ -1,7 +1,6 @@
 /** Translates the settings of a case for real servers and their clients. */
 
 import type { Case } from "../../scenarios/engine/scenario.ts";
-import { toStandardSettings } from "../../sim/parts/settings/setting.ts";
 import { parseDuration } from "../../sim/parts/text/duration-text.ts";
 import { didYouMean } from "../../sim/parts/text/nearest.ts";
 
@@ -65,7 +64,7 @@ export function convertSettings(system: SystemName, chosen: Case) {
   const known = conversions[system];
   const server: Record<string, ReturnType<Conversion>> = {};
   const client: Record<string, string> = {};
-  for (const { name, value, native, isDefault } of toStandardSettings(chosen.system.settings)) {
+  for (const { name, value, native, isDefault } of chosen.system.settings) {
     const [nativeName = name] = [native ?? []].flat();
     const convert = known[nativeName];
     // All hosts share one clock.

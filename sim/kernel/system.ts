@@ -113,10 +113,6 @@ export interface EntryFailover {
 export interface EffectiveSetting {
   readonly name: string;
   readonly value: string;
-  /** The name to show, if the setting was renamed. `name` is then its released name. */
-  readonly standardName?: string;
-  /** The value to show, if the value was renamed. */
-  readonly standardValue?: string;
   readonly unit: string;
   readonly isDefault: boolean;
   readonly meaning: string;

@@ -11,7 +11,7 @@ import { readTargets } from "../../options/capacity-targets.ts";
 import { parseScale } from "../../options/scale-flag.ts";
 import { type SdkFlag, sdkOption, sdkSetting } from "../../options/sdk-flag.ts";
 import { chooseSeed } from "../../options/seed.ts";
-import { collect, parseChanges } from "../../options/settings.ts";
+import { collect, parseChanges, resolveTableChanges } from "../../options/settings.ts";
 import {
   type LoadFlags,
   readTableAndWorkload,
@@ -151,7 +151,7 @@ async function readAdviceRequest(
       scenario: name ?? "my-table",
       seed: seedFrom === "drawn" ? 1 : seed,
       mode: "fast",
-      changes,
+      changes: resolveTableChanges(changes, scenario),
       ...overrides,
       ...(input && { workload: input.source }),
     };

@@ -24,7 +24,7 @@ Gave up availability (CP)
   dynamodb                       0.53 %    98.4 %    4.13 s    none    none
   cassandra:QUORUM               2.95 %    100 %     2.00 s    none    none seen
   mongodb:majority+linearizable  none      100 %     39.6 s    none    none
-  relational:on                  43.3 %    91 %      5 s       none    none
+  postgres:on                  43.3 %    91 %      5 s       none    none
 Gave up consistency (AP)
   dynamo                         none      none      1.05 s    41.1 %  none
   cassandra:ONE                  2.95 %    25.5 %    2 s       35.8 %  none seen
@@ -32,7 +32,7 @@ Gave up both
   dynamodb:eventual              0.53 %    52.7 %    1.56 s    25.2 %  none
 ✖ mongodb:w:1+local              none      83.5 %    35.6 s    6.36 %  15
   mongodb:majority+local         none      91.5 %    39.6 s    none    none
-✖ relational:local               43.3 %    79.8 %    5 s       7.35 %  21
+✖ postgres:local               43.3 %    79.8 %    5 s       7.35 %  21
 
   setup  5 databases, 10 requests/s for 64 s. From 2 s to 62 s, zone a was
          partitioned from zones b and c. Assumed for Dynamo: R=2, W=2. Assumed
@@ -74,7 +74,7 @@ test("a qualification of an outage is a note [slow]", async (t) => {
 });
 
 test("--pacelc groups the databases in both runs [slow]", async (t) => {
-  const { text } = await compare(t, "cp-vs-ap --pacelc --systems relational:on");
-  t.regex(text, /in a partition .* Gave up availability relational:on 0 %/);
-  t.regex(text, /without faults .* Gave up latency relational:on /);
+  const { text } = await compare(t, "cp-vs-ap --pacelc --systems postgres:on");
+  t.regex(text, /in a partition .* Gave up availability postgres:on 0 %/);
+  t.regex(text, /without faults .* Gave up latency postgres:on /);
 });

@@ -89,12 +89,12 @@ test("depending on the system, an index lags its table, is updated with its row,
       "compare",
       "index-lag",
       "--systems",
-      "dynamodb,dynamo,relational:on",
+      "dynamodb,dynamo,postgres:on",
       "--seed",
       "7",
       "--json",
     );
-  const { dynamodb, dynamo, "relational:on": relational } = JSON.parse(out).systems;
+  const { dynamodb, dynamo, "postgres:on": relational } = JSON.parse(out).systems;
   t.true(dynamodb.indexLagP50 > 5);
   t.true(dynamodb.indexUnlikeOwnWrites > 0);
   t.is(relational.indexUnlikeOwnWrites, 0);

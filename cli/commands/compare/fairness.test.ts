@@ -35,7 +35,7 @@ test("a partition outlasts every failover, so weak levels lose acknowledged writ
   );
   t.like(faults, [{ from: 5e6, until: 65e6 }]);
   t.regex(notes[0], /lasts 60\ss instead of 10\ss/);
-  for (const name of ["mongodb:w:1+local", "relational:local"]) {
+  for (const name of ["mongodb:w:1+local", "postgres:local"]) {
     const { results, acknowledgedRolledBack, lost, brokenBy } = systems[name];
     t.is(results.linearizable.result, "violated", name);
     t.is(results["acknowledged-writes-survive"].result, "violated", name);
@@ -47,7 +47,7 @@ test("a partition outlasts every failover, so weak levels lose acknowledged writ
         brokenBy.some((each: typeof read) => each.kind === "put" && each.value === read.value),
     );
   }
-  for (const name of ["mongodb:majority+linearizable", "relational:on"]) {
+  for (const name of ["mongodb:majority+linearizable", "postgres:on"]) {
     t.like(systems[name], { lost: 0, acknowledgedRolledBack: 0 });
     t.is(systems[name].results.linearizable.result, "guaranteed", name);
   }
@@ -92,12 +92,12 @@ test("a column's level replaces that of the scenario's own case [slow]", async (
     t,
     "commits-lost-at-a-standby --rate 30/s --systems relational",
   );
-  t.like(systems["relational:on"], { lost: 0, acknowledgedRolledBack: 0 });
-  t.deepEqual(systems["relational:on"].setup.settings, {
-    lockLasts: "5s",
-    renewEvery: "1s",
+  t.like(systems["postgres:on"], { lost: 0, acknowledgedRolledBack: 0 });
+  t.deepEqual(systems["postgres:on"].setup.settings, {
+    leaderLockTtl: "5s",
+    leaderLockRenewalInterval: "1s",
   });
-  t.true(systems["relational:local"].acknowledgedRolledBack > 0);
+  t.true(systems["postgres:local"].acknowledgedRolledBack > 0);
 });
 
 test("a weak level that passes is not violated, and a strong one is guaranteed [slow]", async (t) => {
@@ -126,11 +126,9 @@ test("write and read levels apply separately [slow]", async (t) => {
 test("a level reaches transactions and the later steps of a request [slow]", async (t) => {
   const { systems } = await compareAsJson(
     t,
-    "healthy-day --requests transact-put,transact-get --keys 20 --length 1s --rate 100/s --systems dynamodb,dynamo,relational:off,relational:on",
+    "healthy-day --requests transact-put,transact-get --keys 20 --length 1s --rate 100/s --systems dynamodb,dynamo,postgres:off,postgres:on",
   );
-  t.true(
-    systems["relational:off"].writeLatencyP50 < 0.7 * systems["relational:on"].writeLatencyP50,
-  );
+  t.true(systems["postgres:off"].writeLatencyP50 < 0.7 * systems["postgres:on"].writeLatencyP50);
   t.is(systems.dynamodb.results["transactions-serializable"].result, "guaranteed");
   t.regex(systems.dynamo.notComparable, /^it does not support .*transact-write/);
   const transfers = await compareAsJson(
@@ -186,12 +184,12 @@ test("increments that a client resends are counted if they apply twice [slow]", 
 });
 
 test("a PACELC class does not depend on the other systems [slow]", async (t) => {
-  const words = "--pacelc --rate 100/s --systems relational:on";
+  const words = "--pacelc --rate 100/s --systems postgres:on";
   const { systems } = await compareAsJson(t, words);
-  t.like(systems["relational:on"], { givesUpInCut: "availability", givesUpOtherwise: "latency" });
-  const { out } = await runCompare(t, `${words},relational:local`);
+  t.like(systems["postgres:on"], { givesUpInCut: "availability", givesUpOtherwise: "latency" });
+  const { out } = await runCompare(t, `${words},postgres:local`);
   t.regex(out, /minority writes.* minority reads.* majority writes/);
-  t.regex(out, /^Gave up availability\n +relational.*^Gave up latency\n +relational/ms);
+  t.regex(out, /^Gave up availability\n +postgres.*^Gave up latency\n +postgres/ms);
 });
 
 test("--set goes to one database by prefix, or to all that have the setting", async (t) => {
@@ -199,8 +197,8 @@ test("--set goes to one database by prefix, or to all that have the setting", as
     t,
     "leader-crash --length 1s --rate 10/s --systems dynamo,cassandra:ONE,postgres:on --set cassandra.gc_grace_seconds=60 --set gossipInterval=2s --set dynamo.gossipInterval=3s",
   );
-  t.deepEqual(systems.dynamo.setup.settings, { gossipEvery: "3s" });
-  t.like(systems["cassandra:ONE"].setup.settings, { gossipEvery: "2s" });
+  t.deepEqual(systems.dynamo.setup.settings, { gossipInterval: "3s" });
+  t.like(systems["cassandra:ONE"].setup.settings, { gossipInterval: "2s" });
   t.regex(systems["cassandra:ONE"].setup.settings.gcGrace, /^(60s|1m(in)?)$/);
   t.deepEqual(systems["postgres:on"].setup.settings, { lockService: "dedicated" });
 });
@@ -209,11 +207,11 @@ test("a setting that reaches no column, or contradicts one, is rejected", async 
   const cases = [
     ["hintz=off", /no compared system has the setting "hintz": did you mean hintedHandoff\?/],
     ["cassandra.leaderLockTtl=5s", /cassandra has no setting "leaderLockTtl"/],
-    ["casandra.hints=off", /unknown system "casandra" .* did you mean cassandra\?/],
+    ["casandra.hintedHandoff=off", /unknown system "casandra" .* did you mean cassandra\?/],
     ["mysql.leaderLockTtl=5s", /refers to mysql, which is not being compared/],
     ["writes=ALL", /conflicts with the column cassandra:ONE/],
     ["engine=mysql", /conflicts with the column postgres:on/],
-    ["hints=maybe", /cassandra:ONE: invalid value "maybe" for setting hints/],
+    ["hints=maybe", /cassandra:ONE: invalid value "maybe" for setting hintedHandoff/],
   ] as const;
   for (const [change, message] of cases) {
     const words = `leader-crash --systems cassandra:ONE,postgres:on --set ${change}`;

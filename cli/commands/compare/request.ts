@@ -2,10 +2,13 @@ import { findBaseCase } from "../../../scenarios/comparison/base-case.ts";
 import { explainNotComparable } from "../../../scenarios/comparison/comparable.ts";
 import type { CompareOptions, Contender } from "../../../scenarios/comparison/compare.ts";
 import { loadContenders } from "../../../scenarios/comparison/contenders.ts";
-import { distributeChanges } from "../../../scenarios/comparison/setting-changes.ts";
+import {
+  distributeChanges,
+  resolveComparedNames,
+} from "../../../scenarios/comparison/setting-changes.ts";
 import { applyTopologyChanges } from "../../../scenarios/engine/overrides/topology-changes.ts";
 import type { Case, Scenario } from "../../../scenarios/engine/scenario.ts";
-import { databaseNames, listedSystems } from "../../../scenarios/systems/registry/databases.ts";
+import { listedSystems } from "../../../scenarios/systems/registry/databases.ts";
 import { at } from "../../../sim/kernel/time.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
 import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
@@ -115,9 +118,14 @@ export async function loadComparison(io: Io, input: CompareInput): Promise<Compa
     rejectLateFaults(faults.schedule, at(duration));
   }
   const unconfiguredContenders = await readContenders(scenario, flags);
+  const resolveNames = (given: typeof changes) =>
+    withRangeErrorsAsUsage(() =>
+      resolveComparedNames(unconfiguredContenders, given, scenario.file),
+    );
   const contenders = withRangeErrorsAsUsage(() =>
-    distributeChanges(unconfiguredContenders, settings),
+    distributeChanges(unconfiguredContenders, resolveNames(settings)),
   );
+  const set = Object.entries(resolveNames(changes)).map((each) => each.join("="));
   const deadline = parseDuration(changes["client.timeout"] ?? "");
   const options = {
     keepsFaults: flags.faults !== undefined,
@@ -131,7 +139,7 @@ export async function loadComparison(io: Io, input: CompareInput): Promise<Compa
   if (flags.pacelc) replayWords.push("--pacelc");
   if (flags.systems !== undefined) replayWords.push("--systems", flags.systems);
   if (flags.faults !== undefined) replayWords.push("--faults", flags.faults);
-  replayWords.push(...(flags.set ?? []).flatMap((change) => ["--set", change]));
+  replayWords.push(...set.flatMap((change) => ["--set", change]));
   replayWords.push(...formatTableArgs(load), ...formatWorkloadArgs(load.load));
   if (flags.maxEvents !== undefined) replayWords.push("--max-events", flags.maxEvents);
   return {
@@ -139,9 +147,9 @@ export async function loadComparison(io: Io, input: CompareInput): Promise<Compa
     contenders,
     options,
     seeds,
-    flags,
+    flags: { ...flags, set },
     replayWords,
-    input,
+    input: { ...input, flags: { ...flags, set } },
     parallelism,
     ...chosen,
   };
@@ -182,7 +190,7 @@ async function readContenders(scenario: Scenario, flags: CompareFlags) {
   const specs = splitSystems(flags);
   if (specs?.includes("")) {
     throw new UsageError(
-      `invalid --systems "${systems}": expected comma-separated names, such as ${databaseNames.join(",")}`,
+      `invalid --systems "${systems}": expected comma-separated names, such as dynamodb,postgres`,
     );
   }
   const contenders = await loadContenders(scenario, specs, ({ levels, allLevels = levels }) =>

@@ -15,7 +15,7 @@ import { resolveScenario, type Scenario } from "../../../scenarios/engine/scenar
 import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
 import type { ParameterFlag } from "../../options/parameter-flag.ts";
-import { type Changes, checkChanges, parseChanges } from "../../options/settings.ts";
+import { type Changes, checkChanges, readChanges } from "../../options/settings.ts";
 import { UsageError, withRangeErrorsAsUsage } from "../../process/usage-error.ts";
 import { formatTableArgs } from "../../run-store/replay-command.ts";
 import type { OutputFlags } from "../command.ts";
@@ -64,7 +64,7 @@ const unlimitedDepth = 1e6;
  */
 export function readExploration(scenario: Scenario, flags: ExploreFlags): ExploreRequest {
   const { set = [], bug, order } = flags;
-  const changes = parseChanges([...set, ...(bug === undefined ? [] : [`bug=${bug}`])]);
+  const changes = readChanges([...set, ...(bug === undefined ? [] : [`bug=${bug}`])], scenario);
   const path = Object.keys(changes).find(isPath);
   if (path !== undefined) throw new UsageError(`explore takes settings, but ${path} is a path`);
   checkChanges(scenario, changes);

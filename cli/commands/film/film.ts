@@ -132,7 +132,11 @@ async function runNamed(io: Io, name: string, flags: Flags) {
   });
   return {
     scenario,
-    output: run(scenario, { seed: parameters.seed, settings: changes, incident: flags.incident }),
+    output: run(scenario, {
+      seed: parameters.seed,
+      settings: parameters.changes,
+      incident: flags.incident,
+    }),
   };
 }
 

@@ -15,14 +15,13 @@ import {
 } from "../../../scenarios/capacity/input-warnings.ts";
 import type { PlanOptions } from "../../../scenarios/capacity/plan/plan.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
-import { resolveAliases } from "../../../sim/parts/settings/resolve-aliases.ts";
 import { shareText } from "../../../sim/parts/text/number-text.ts";
 import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
 import { readTargets, type TargetFlags } from "../../options/capacity-targets.ts";
 import { parseScale } from "../../options/scale-flag.ts";
 import { type SdkFlag, sdkSetting } from "../../options/sdk-flag.ts";
 import { chooseSeed } from "../../options/seed.ts";
-import { parseChanges } from "../../options/settings.ts";
+import { parseChanges, resolveTableChanges } from "../../options/settings.ts";
 import { type CasePlan, planCases } from "../../options/workload/file-plan.ts";
 import { type LoadFlags, readTableAndWorkload } from "../../options/workload/load-flags.ts";
 import { workloadLines } from "../../options/workload/workload-lines.ts";
@@ -59,7 +58,10 @@ export interface PlanRequest extends CasePlan {
 /** @throws UsageError for invalid input */
 export function readPlanRequest(io: Io, flags: PlanFlags, scenario?: Scenario): PlanRequest {
   const targets = readTargets(flags);
-  const changes = parseChanges([...sdkSetting(flags), ...(flags.set ?? [])]);
+  const changes = resolveTableChanges(
+    parseChanges([...sdkSetting(flags), ...(flags.set ?? [])]),
+    scenario,
+  );
   const { seed } = chooseSeed(io, flags.seed, scenario?.file?.seed ?? 1);
   const scale = parseScale(flags);
   const overrides = readTableAndWorkload(io, flags);
@@ -151,9 +153,6 @@ export function formatWorstMomentCommand(
   // The command needs table flags, which `run` does not accept with a scenario file.
   if (table !== undefined) return undefined;
   const { workload: _, ...withoutFile } = parameters;
-  const changes = {
-    ...resolveAliases("dynamodb", parameters.changes),
-    ...resolveAliases("dynamodb", worstMoment.changes),
-  };
+  const changes = { ...parameters.changes, ...worstMoment.changes };
   return replayCommand({ ...withoutFile, load: worstMoment.load, changes });
 }

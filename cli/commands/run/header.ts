@@ -1,5 +1,6 @@
 import { formatSeedRange } from "../../../properties/study/study-wording.ts";
 import { type Field, labelFirst } from "../../../reports/summary/layout.ts";
+import { findSettingName } from "../../../scenarios/engine/overrides/setting-names.ts";
 import { getFileVariation } from "../../../scenarios/engine/overrides/variants.ts";
 import { listOverriddenSettings } from "../../../scenarios/engine/runner/evaluate/run-answer.ts";
 import { resolveScenario } from "../../../scenarios/engine/scenario.ts";
@@ -33,7 +34,7 @@ export function listInputs(request: RunRequest): readonly Field[] {
   const settingsByCase = hasChanges ? listEffectiveSettings(resolved, parameters.changes) : [];
   const allSettings = settingsByCase.flatMap(({ settings }) => settings);
   const settings = Object.entries(parameters.changes).map(([name, value]) => {
-    const named = allSettings.filter((each) => each.name === name || each.alias === name);
+    const named = allSettings.filter((each) => each.name === name);
     const setting = named.find(({ unused }) => !unused) ?? named[0];
     const casesWithSetting = settingsByCase.filter((each) =>
       each.settings.some((candidate) => hasName(candidate, name)),
@@ -83,7 +84,7 @@ export function renderRunHeader(request: RunRequest, paint: Paint, width: number
   );
   const varied = [
     ...Object.keys(getFileVariation(scenario.file, parameters.changes)),
-    ...(flags.vary ?? []).map((text) => text.split("=")[0]!),
+    ...(flags.vary ?? []).map((text) => findSettingName(scenario.cases, text.split("=")[0]!)),
   ];
   const settings = settingsByCase.map((each) => ({
     ...each,

@@ -72,7 +72,7 @@ test("a comparison of ten databases takes at most 300 words, and names CP and AP
   const { out, text } = await withFiles(t).run("compare network-partition --seed 1");
   t.true(text.split(" ").length <= 300, out);
   t.regex(text, /Gave up availability \(CP\) dynamodb .* Gave up consistency \(AP\) dynamo /);
-  t.regex(out, /^✖ relational:local/m);
+  t.regex(out, /^✖ postgres:local/m);
 });
 
 test("several files have the results of their own runs, and the worst verdict [slow]", async (t) => {

@@ -72,7 +72,11 @@ for (const [ids, code, verdict] of verdicts) {
 
 test("--json includes each claim's table data and its replay command", async (t) => {
   const words = ["run", "--claims", "W3", "--claims", "F3", "--seed", failingSeed, "--json"];
-  const { code, out, err } = await createTestCli(t).type(...words, "--set", "heartbeat=200ms");
+  const { code, out, err } = await createTestCli(t).type(
+    ...words,
+    "--set",
+    "leaderHeartbeatInterval=200ms",
+  );
   t.is(code, 1);
   t.is(err, "");
   const { claims, leftOut } = JSON.parse(out) as Document;
@@ -80,9 +84,24 @@ test("--json includes each claim's table data and its replay command", async (t)
   t.deepEqual(
     claims.map(({ id, scenario, verdict, replay }) => [id, scenario, verdict, replay]),
     [
-      ["W3", "goes-wrong", "broken", "npx quorate run goes-wrong --seed 1 --set heartbeat=200ms"],
-      ["F3", "all-well", "holds", "npx quorate run all-well --seed 1 --set heartbeat=200ms"],
-      ["F3", "two-cases", "holds", "npx quorate run two-cases --seed 1 --set heartbeat=200ms"],
+      [
+        "W3",
+        "goes-wrong",
+        "broken",
+        "npx quorate run goes-wrong --seed 1 --set leaderHeartbeatInterval=200ms",
+      ],
+      [
+        "F3",
+        "all-well",
+        "holds",
+        "npx quorate run all-well --seed 1 --set leaderHeartbeatInterval=200ms",
+      ],
+      [
+        "F3",
+        "two-cases",
+        "holds",
+        "npx quorate run two-cases --seed 1 --set leaderHeartbeatInterval=200ms",
+      ],
     ],
   );
   const [wrong, , two] = claims;

@@ -14,7 +14,7 @@ import { parseScale } from "../../options/scale-flag.ts";
 import { applyScenarioOptions, parseLength } from "../../options/scenario-options.ts";
 import { type SdkFlag, sdkSetting } from "../../options/sdk-flag.ts";
 import { type ChosenSeed, chooseRunSeed, chooseSeed, parseSeedRange } from "../../options/seed.ts";
-import { checkChanges, parseChanges } from "../../options/settings.ts";
+import { checkChanges, readChanges } from "../../options/settings.ts";
 import { validateRun } from "../../options/validate-run.ts";
 import type { VaryFlags } from "../../options/vary.ts";
 import { isStudy } from "../../options/vary.ts";
@@ -94,7 +94,7 @@ export function readRequest(
   flags: RunFlags,
   { isPartial = false, runsFileSeeds = false } = {},
 ): RunRequest {
-  const changes = parseChanges([...sdkSetting(flags), ...(flags.set ?? [])]);
+  const changes = readChanges([...sdkSetting(flags), ...(flags.set ?? [])], scenario);
   if (Object.keys(changes).length > 0) checkChanges(scenario, changes);
   const seeds = flags.seeds === undefined ? undefined : parseSeedRange(flags.seeds);
   const { seed, seedFrom } =

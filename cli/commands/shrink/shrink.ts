@@ -9,6 +9,7 @@ import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
 import { findScenario, previewFile } from "../../catalog/catalog.ts";
 import { type SystemFlag, withSystemSuffix } from "../../catalog/system-suffix.ts";
 import { isCodeFile } from "../../catalog/user-scenario/path.ts";
+import { getLoadOptions } from "../../options/parameter-flag.ts";
 import { applyScenarioOptions } from "../../options/scenario-options.ts";
 import { sdkOption } from "../../options/sdk-flag.ts";
 import { chooseRunSeed } from "../../options/seed.ts";
@@ -121,9 +122,11 @@ async function readTask(io: Io, name: string, flags: Flags, command: Command): P
   const allowed = ["case", "property", "out", "json", "quiet", "color"];
   const stored = readStoredArgument(io, command, allowed);
   if (stored === undefined) {
-    const sharedOptions = readSharedOptions(io, flags);
+    const scenario = withSystemSuffix(name, flags);
+    const preview = await findScenario({ ...io, err: undefined }, scenario, getLoadOptions(flags));
+    const sharedOptions = readSharedOptions(io, flags, [preview]);
     return {
-      scenario: withSystemSuffix(name, flags),
+      scenario,
       sharedOptions,
       seed: chooseRunSeed(io, flags.seed, await previewFile(io, name, sharedOptions)).seed,
       directory: io.directory,

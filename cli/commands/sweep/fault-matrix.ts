@@ -16,7 +16,7 @@ import { findScenario } from "../../catalog/catalog.ts";
 import { readCatalogText } from "../../catalog/catalog-files.ts";
 import type { SystemFlag } from "../../catalog/system-suffix.ts";
 import { getLoadOptions } from "../../options/parameter-flag.ts";
-import { parseVaryFlags, type VaryFlags } from "../../options/vary.ts";
+import { readVaryFlags, type VaryFlags } from "../../options/vary.ts";
 import type { ExitCode } from "../../process/exit-code.ts";
 import { rejectAsUsage, UsageError, withRangeErrorsAsUsage } from "../../process/usage-error.ts";
 import { displayPath } from "../../run-store/store.ts";
@@ -77,7 +77,7 @@ export async function runMatrix(
     ...options.changes,
     ...toEdits(options),
   };
-  const vary = { ...getFileVariation(file, changes), ...parseVaryFlags(flags.vary) };
+  const vary = { ...getFileVariation(file, changes), ...readVaryFlags(flags.vary, scenario) };
   withRangeErrorsAsUsage(() => validateValues(vary));
   const faults = depth === "pairs" ? depth : "each";
   const matrix = await planMatrix(content, {

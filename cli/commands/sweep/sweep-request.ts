@@ -6,7 +6,7 @@ import { parseJobs } from "../../options/jobs.ts";
 import { applyScenarioOptions, parseLength } from "../../options/scenario-options.ts";
 import { type SdkFlag, sdkSetting } from "../../options/sdk-flag.ts";
 import { parseSeedRange } from "../../options/seed.ts";
-import { parseChanges, previewCases } from "../../options/settings.ts";
+import { previewCases, readChanges } from "../../options/settings.ts";
 import { validateRun } from "../../options/validate-run.ts";
 import { isStudy, readVariation, type VaryFlags } from "../../options/vary.ts";
 import { type LoadFlags, readTableAndWorkload } from "../../options/workload/load-flags.ts";
@@ -77,7 +77,7 @@ export type ScheduledSweep = Pick<SweepRequest, "plan" | "requested"> &
 
 /** @throws UsageError for invalid input */
 export function readSweep(io: Io, scenarios: readonly Scenario[], flags: SweepFlags): SweepRequest {
-  const sharedOptions = readSharedOptions(io, flags);
+  const sharedOptions = readSharedOptions(io, flags, scenarios);
   const configuredScenarios = scenarios.map((scenario) =>
     applyScenarioOptions(scenario, sharedOptions),
   );
@@ -182,14 +182,17 @@ function parsePlateau(text: string): number {
   throw new UsageError(`invalid --until-plateau "${text}": expected a number of runs, at least 1`);
 }
 
-export function readSharedOptions(io: Io, flags: SharedFlags): SharedOptions {
+export function readSharedOptions(
+  io: Io,
+  flags: SharedFlags,
+  scenarios: readonly Scenario[],
+): SharedOptions {
   const { set = [], bug, pct: priorityDepth, mainOnly, maxEvents, for: length } = flags;
   return {
-    changes: parseChanges([
-      ...sdkSetting(flags),
-      ...set,
-      ...(bug === undefined ? [] : [`bug=${bug}`]),
-    ]),
+    changes: readChanges(
+      [...sdkSetting(flags), ...set, ...(bug === undefined ? [] : [`bug=${bug}`])],
+      ...scenarios,
+    ),
     ...readTableAndWorkload(io, flags),
     ...readFaultFlags(io, flags),
     ...(priorityDepth === undefined ? {} : { pct: parseDepth(priorityDepth) }),

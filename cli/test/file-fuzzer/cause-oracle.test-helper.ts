@@ -45,9 +45,7 @@ export function* checkCauses(run: ExplainedCase): Generator<string, void, void> 
 function findBound({ faults, settings }: ExplainedCase, cause: OutageCause): number {
   const { reason, activity, from, until } = cause;
   const read = (name: string): number =>
-    parseDuration(
-      settings.find((each) => (each.standardName ?? each.name) === name)?.value ?? "",
-    ) ?? 0;
+    parseDuration(settings.find((each) => each.name === name)?.value ?? "") ?? 0;
   const during = faults.filter((each) => each.from < until && each.until > from);
   const faultTime = during.reduce(
     (sum, each) => sum + Math.min(until, each.until) - Math.max(from, each.from),

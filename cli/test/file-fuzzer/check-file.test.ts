@@ -98,7 +98,7 @@ test("only enough earlier writers of the same row excuse a relational write's ti
       ...(request < writers ? { outcome: "ok", ...other } : { outcome: "info", error: "time-out" }),
     }));
     const file = { workload: {}, topology: { roundTrip: "70ms" } };
-    const run: FileData = { system: "relational", file, faults: [], attempts, facts: {} };
+    const run: FileData = { system: "postgres", file, faults: [], attempts, facts: {} };
     return [...historyOracles["healthy-start"]!(run as CaseRun)].length;
   };
   // 13 writers and the attempt's own two round trips take 1.05 s.

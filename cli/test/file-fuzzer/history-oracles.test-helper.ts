@@ -185,7 +185,7 @@ function* checkHealthyStart(run: CaseRun) {
   // A row stays locked until a synchronous standby has the commit, so each earlier writer adds a
   // round trip to the attempt's own two.
   const waitsForRowLocks = (attempt: Attempt) =>
-    run.system === "relational" &&
+    ["postgres", "mysql"].includes(run.system) &&
     attempt.error === "time-out" &&
     isWrite(attempt) &&
     (listConcurrentAttempts(attempt).filter(isWrite).length + 2) * toMilliseconds(roundTrip) >

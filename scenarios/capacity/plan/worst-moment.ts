@@ -4,7 +4,6 @@
  */
 
 import type { WorstMoment } from "../../../properties/capacity/capacity-plan.ts";
-import { toReleasedKeys } from "../../../sim/parts/settings/resolve-aliases.ts";
 import { initialOnDemandPeaks } from "../../../sim/systems/dynamodb/partitions.ts";
 import type { WorkloadFlagValues } from "../../inputs/workload/workload-flag-parser.ts";
 import { buildRecordedMomentFlags } from "./recorded-limits.ts";
@@ -74,7 +73,7 @@ export function describeWorstMoment(state: PlanState, flags: WorkloadFlagValues)
   return {
     at: moment.isThrottled ? Math.max(from, toMicroseconds(moment.at)) : toMicroseconds(moment.at),
     load,
-    changes: toReleasedKeys("dynamodb", changes),
+    changes,
   };
 }
 

@@ -1,7 +1,7 @@
 /** A control is a scenario file's short name for one or more settings or paths. */
 
 import type { RunControl } from "../../../properties/results/run-control.ts";
-import { findSettingValue, type StandardSetting } from "../../../sim/parts/settings/setting.ts";
+import { type DisplayedSetting, findSettingValue } from "../../../sim/parts/settings/setting.ts";
 import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import { countOf, countText } from "../../../sim/parts/text/number-text.ts";
@@ -33,7 +33,7 @@ export interface ControlTarget {
 /** A case as it runs. */
 export interface ConfiguredCase {
   readonly name?: string | undefined;
-  readonly settings: readonly StandardSetting[];
+  readonly settings: readonly DisplayedSetting[];
 }
 
 const normalize = (text: string): unknown =>

@@ -3,7 +3,7 @@ import { runScenario } from "../run.ts";
 import { findMinimalRun } from "./minimal-run.ts";
 import { briefPartition } from "./short-cut.test-helper.ts";
 
-const changes = { bug: "ack-before-quorum", heartbeat: "300ms" };
+const changes = { bug: "ack-before-quorum", leaderHeartbeatInterval: "300ms" };
 const soon = { ...briefPartition, cases: briefPartition.cases.slice(0, 1) };
 const { result } = runScenario(soon, {
   seed: 3,
@@ -19,7 +19,7 @@ test("a failure is explained by its minimal run, its conflicting operations and 
   t.is(why.faults.length, 1);
   t.deepEqual(why.settings, [
     { text: "bug=ack-before-quorum", isNecessary: true },
-    { text: "heartbeat=300ms", isNecessary: false },
+    { text: "leaderHeartbeatInterval=300ms", isNecessary: false },
   ]);
   const requests = new Set<number>(why.operations.map(({ request }) => request));
   t.true(why.shows.length > 1 && why.shows.every((request) => requests.has(request)));

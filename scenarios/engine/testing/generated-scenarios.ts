@@ -13,7 +13,6 @@ import { describeFault, type FaultSpec } from "../../../sim/faults/schedule.ts";
 import type { System } from "../../../sim/kernel/system.ts";
 import { type Duration, seconds } from "../../../sim/kernel/time.ts";
 import { type OptionKeys, validateOptions } from "../../../sim/parts/settings/options.ts";
-import { toStandardSettings } from "../../../sim/parts/settings/setting.ts";
 import { formatDuration } from "../../../sim/parts/text/duration-text.ts";
 import { holds, type Scenario, scenario, type Topology } from "../scenario.ts";
 import { formatCall } from "../shrinking/operation-text.ts";
@@ -118,7 +117,7 @@ function formatScenario({ topology, workload, faults, duration, cases }: Scenari
     ({ name, machines, clients = 0 }) => `${name} (machines: ${machines}, clients: ${clients})`,
   );
   const changed = cases.flatMap(({ system }) =>
-    toStandardSettings(system.settings).filter(({ isDefault }) => !isDefault),
+    system.settings.filter(({ isDefault }) => !isDefault),
   );
   return [
     `${cases.map(({ system }) => system.name).join(", ")} for ${formatDuration(duration)} in zones ${zones.join(", ")}`,

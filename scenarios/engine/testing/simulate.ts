@@ -1,5 +1,6 @@
 import type { RunRecording, SimulationResult } from "../../../properties/results/run-result.ts";
 import { type OptionKeys, validateOptions } from "../../../sim/parts/settings/options.ts";
+import { resolveSettingNames } from "../overrides/setting-names.ts";
 import { applySetupRule } from "../overrides/setup-rule.ts";
 import { underRandomFaults } from "../overrides/under-random-faults.ts";
 import { type RunOptions, runWithObservers } from "../run.ts";
@@ -76,7 +77,7 @@ function run(
   validateOptions("simulate", options, { seed: true, ...simulationKeys });
   const { seed = scenario.file?.seed ?? 1, check = false, maxEvents } = options;
   if (typeof check === "object") throw new RangeError(`check is a boolean: ${ownCheckAdvice}`);
-  const settings = collectSettings(options);
+  const settings = collectSettings(scenario, options);
   return runWithObservers(
     applySetupRule(applyRandomFaultOption(scenario, options), settings),
     {
@@ -91,11 +92,12 @@ function run(
   ).recording;
 }
 
-/** Returns the setting overrides, including the bug. */
-export function collectSettings({
-  settings = {},
-  bug,
-}: SimulateOptions): Readonly<Record<string, string>> {
+/** Returns the setting overrides under their standard names, including the bug. */
+export function collectSettings(
+  scenario: Scenario,
+  { settings: given = {}, bug }: SimulateOptions,
+): Readonly<Record<string, string>> {
+  const settings = resolveSettingNames(given, scenario);
   if (bug === undefined) return settings;
   if ((settings.bug ?? bug) === bug) return { ...settings, bug };
   throw new RangeError(

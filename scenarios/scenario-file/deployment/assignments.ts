@@ -1,7 +1,7 @@
 /** Decides which of the file's settings go to which system. */
 
-import { respellOldName } from "../../../sim/parts/settings/setting.ts";
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
+import { resolveSetting, resolveSettingName } from "../../engine/overrides/setting-names.ts";
 import { listAllSettings } from "../../engine/runner/prepare/client-settings.ts";
 import { tableOptions } from "../../inputs/workload/table-options.ts";
 import { suggestSetting } from "../../systems/registry/setting-hint.ts";
@@ -12,7 +12,7 @@ import type { FileSystem } from "./systems.ts";
 /** A value for one setting of one system. Client settings have the prefix "client.". */
 export interface Assignment {
   readonly entry: Entry;
-  /** The name as written, which may be the database's own. */
+  /** The name in the file, which may be the database's own. An old name is already translated. */
   readonly name: string;
   /** Quorate's name for the setting. */
   readonly setting: string;
@@ -74,10 +74,10 @@ function listEntries({ settings, client }: SettingSections) {
 
 /** Maps every name that the system accepts to Quorate's name for the setting. */
 function listSettingNames({ system }: Pick<FileSystem, "system">): ReadonlyMap<string, string> {
-  const names = listAllSettings(system).flatMap(({ name, alias = name, native = [] }) => {
+  const names = listAllSettings(system).flatMap(({ name, native = [] }) => {
     const prefix = name.startsWith(clientPrefix) ? clientPrefix : "";
     const nativeNames = native.map((each) => (each.startsWith(prefix) ? each : prefix + each));
-    return [name, alias, ...nativeNames].map((each) => [each, name] as const);
+    return [name, ...nativeNames].map((each) => [each, name] as const);
   });
   return new Map([...names, ["bug", "bug"]]);
 }
@@ -91,21 +91,21 @@ const misplacedSettings: Readonly<Record<string, string>> = {
 function rejectUnknownNames(sections: SettingSections, systems: readonly FileSystem[]): void {
   if (listEntries(sections).length === 0) return;
   const known = [...new Set(systems.flatMap((system) => [...listSettingNames(system).keys()]))];
+  const isKnown = (name: string) =>
+    systems.some(({ system }) => known.includes(resolveSettingName(system, name)));
   for (const { entry, name } of listEntries(sections)) {
-    if (known.includes(name)) continue;
+    if (isKnown(name)) continue;
     const owners = [...new Set(systems.map((system) => system.name))].join(", ");
     const isClient = name !== entry.key;
     const nameInOtherSection = isClient ? entry.key : clientPrefix + name;
     const settings = systems.flatMap(({ system }) => listAllSettings(system));
-    const respelled = respellOldName(name, settings).slice(name.length - entry.key.length);
-    const suggested = known.filter((each) => !settings.some(({ alias }) => alias === each));
-    const valid = suggested.filter((each) => each.startsWith(clientPrefix)).map(removeClientPrefix);
-    const hint = known.includes(nameInOtherSection)
+    const valid = known.filter((each) => each.startsWith(clientPrefix)).map(removeClientPrefix);
+    const hint = isKnown(nameInOtherSection)
       ? `: it belongs under ${isClient ? "settings" : "client"}`
       : Object.hasOwn(misplacedSettings, name)
         ? `: ${misplacedSettings[name]}`
         : isClient
-          ? didYouMean(respelled, valid)
+          ? didYouMean(entry.key, valid)
           : suggestSetting(
               name,
               systems.map(({ system }) => system),
@@ -136,15 +136,16 @@ function readSections(
   if (listEntries(sections).length === 0) return [];
   const names = listSettingNames(system);
   const found: Assignment[] = [];
-  for (const { entry, name } of listEntries(sections)) {
-    const value = entry.text("a single value");
+  for (const { entry, name: written } of listEntries(sections)) {
+    const [name, value] = resolveSetting(system.system, written, entry.text("a single value"));
     const setting = names.get(name);
     if (setting === undefined) continue;
     // In a file, a database's own name takes a plain number in that database's unit.
     const { unit } = listAllSettings(system.system).find((each) => each.name === setting) ?? {};
     if (unit === "time" && entry.isNumberFromCode) entry.duration();
     const same = found.find((each) => each.setting === setting);
-    if (same !== undefined) entry.fail(`${name} and ${same.name} are the same setting`, "key");
+    if (same !== undefined)
+      entry.fail(`${entry.key} and ${same.entry.key} are the same setting`, "key");
     found.push({ entry, name, setting, value });
   }
   return found;

@@ -5,6 +5,7 @@ import {
   type SystemUnderTest,
 } from "../../../properties/contracts/system-checks.ts";
 import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
+import { getSystemFamily } from "../../../sim/kernel/system-family.ts";
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import type { MissingFeature } from "../../engine/scenario.ts";
 import { isObject } from "../../inputs/parsing.ts";
@@ -17,6 +18,7 @@ import {
   findListedSystem,
   findTopologyObstacle,
   systemNames,
+  toStandardSpec,
 } from "../../systems/registry/databases.ts";
 import type { systemFactories } from "../../systems/registry/system-factories.ts";
 import type { Entry } from "../entry.ts";
@@ -163,8 +165,11 @@ function readSystem(
   const level = suffix === undefined ? readLevel(consistency) : { entry: spec, text: suffix };
   const label = fields.label?.line() ?? defaultLabel;
   const levelText = level && describeLevel(level);
-  const title = levelText === undefined ? name : `${name}:${levelText}`;
-  const details = [name === listed.name ? levelText : title, label].filter(Boolean);
+  const { engine } = { ...Object(setup.fields.settings?.value), ...Object(settings?.value) };
+  const product = toStandardSpec(name, engine === "mysql" ? engine : undefined);
+  const title = levelText === undefined ? product : `${product}:${levelText}`;
+  const isSystemName = getSystemFamily(product) === listed.name;
+  const details = [isSystemName ? levelText : title, label].filter(Boolean);
   const { table, loads } = setup;
   const deployed =
     name === "dynamodb" ? dynamodb!.deployFileTable(setup, spec, settings) : undefined;

@@ -24,6 +24,7 @@ import { toStandardMetric } from "../../../properties/results/metric-aliases.ts"
 import type { MetricRecord } from "../../../properties/results/metric-records/metric-record.ts";
 import type { TableFeature } from "../../../properties/results/metric-records/metric-scope.ts";
 import type { System } from "../../../sim/kernel/system.ts";
+import { getSystemFamily } from "../../../sim/kernel/system-family.ts";
 import { omitUndefined } from "../../../sim/parts/settings/omit-undefined.ts";
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import type { DeployedTable } from "../../engine/described-table.ts";
@@ -85,7 +86,7 @@ export function readMetricBounds(
       source: source?.line() ?? file.source ?? "the scenario file",
     };
     const forSystem: FileExpectation["forSystem"] = (system, table) => {
-      if (metric.systems?.includes(system.name) === false) return undefined;
+      if (metric.systems?.includes(getSystemFamily(system.name)) === false) return undefined;
       const lack = findMissingFeature(metric.needs, tenants.length > 0 ? undefined : region, table);
       if (lack !== undefined) entry.fail(`${key} needs ${lack}`, "key");
       return violated ? breaks(check, violated.line()) : holds(check);

@@ -1,5 +1,6 @@
 /** Builds docs/scenario.schema.json. It loads every database, which the reader avoids. */
 
+import { findAliasScope, listAliases } from "../../../sim/parts/settings/resolve-aliases.ts";
 import { listAllSettings } from "../../engine/runner/prepare/client-settings.ts";
 import { listedSystems } from "../../systems/registry/databases.ts";
 import { clientPrefix, removeClientPrefix } from "../deployment/assignments.ts";
@@ -8,14 +9,16 @@ import { scenarioFileSchema, settingsSchema } from "./schema.ts";
 /** Adds the names and meanings of all settings, so that they complete in an editor. */
 export async function createPublishedSchema() {
   const meanings = { settings: new Map<string, string[]>(), client: new Map<string, string[]>() };
-  const aliases = { settings: new Set<string>(), client: new Set<string>() };
+  const aliases = {
+    settings: new Set<string>(),
+    client: new Set(listAliases("client").map(({ old }) => old)),
+  };
   for (const listed of listedSystems) {
     const system = await listed.load([]);
+    for (const { old } of listAliases(findAliasScope(system.name)!)) aliases.settings.add(old);
     for (const setting of listAllSettings(system)) {
-      const { name, alias, native = [], meaning, value } = setting;
+      const { name, native = [], meaning, value } = setting;
       const section = name.startsWith(clientPrefix) ? meanings.client : meanings.settings;
-      if (alias?.startsWith(clientPrefix)) aliases.client.add(removeClientPrefix(alias));
-      else if (alias !== undefined) aliases.settings.add(alias);
       for (const each of new Set([name, ...native])) {
         const key = each.startsWith(clientPrefix) ? removeClientPrefix(each) : each;
         section.set(key, [

@@ -5,7 +5,7 @@ import { parseScenario } from "../scenario-file.ts";
 test("Dynamo's timeouts follow the distance, unless the file sets them", async (t) => {
   const getPatience = async (lines: string) => {
     const { cases } = await parseScenario(`systems: [dynamo]\n${lines}`);
-    return cases[0]!.system.settings.find(({ name }) => name === "patience")!.value;
+    return cases[0]!.system.settings.find(({ name }) => name === "peerTimeout")!.value;
   };
   const distant = "topology: { roundTrip: { a/c: 140ms } }";
   t.is(await getPatience(""), "50ms");

@@ -71,7 +71,7 @@ settings: {ttl: 40}
 topology: {dataCenters: {east: 1, west: 1, south: 1}, roundTrip: 20ms, leader: west}`);
   const port = async (name: string) => (await portScenario(file, name)).cases[0]!;
   const cassandra = await port("cassandra");
-  t.is(getSettingValues(cassandra.system).replication, "east:1,west:1,south:1");
+  t.is(getSettingValues(cassandra.system).dataCenterReplication, "east:1,west:1,south:1");
   t.true(cassandra.modified!.dropped.some(({ name }) => name === "the file's settings"));
   t.is(getSettingValues((await port("mongodb")).system).firstLeader, "west");
   t.not(getSettingValues((await port("postgres")).system).engine, "mysql");

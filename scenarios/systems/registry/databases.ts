@@ -6,6 +6,7 @@
 import type { SettingValues } from "../../../properties/contracts/guarantee.ts";
 import type { SystemUnderTest } from "../../../properties/contracts/system-checks.ts";
 import type { Zone } from "../../../sim/kernel/system.ts";
+import { getSystemFamily } from "../../../sim/kernel/system-family.ts";
 import type { Topology } from "../../engine/topology.ts";
 import type { ComparisonProfile, DatabaseEntry } from "./database-entry.ts";
 import { attributeFeatures, type ListedSystem } from "./database-entry.ts";
@@ -162,8 +163,13 @@ const databases = [
 
 export const listedSystems: readonly DatabaseEntry[] = databases;
 
-/** Returns undefined for an alias, and for a user's own system. */
-export const findDatabase = (name: string) => listedSystems.find((each) => each.name === name);
+/** Takes the `name` of a system. Returns undefined for a user's own system. */
+export const findDatabase = (name: string) =>
+  listedSystems.find((each) => each.name === getSystemFamily(name));
+
+/** Replaces the other spellings of PostgreSQL in `NAME[:LEVEL]`. */
+export const toStandardSpec = (spec: string, product = "postgres"): string =>
+  spec.replace(/^(relational|postgresql)(?=$|[: ])/i, product);
 
 export const getComparisonProfile = ({ name }: { readonly name: string }): ComparisonProfile =>
   findDatabase(name)?.profile ?? {};

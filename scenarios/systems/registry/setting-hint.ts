@@ -1,4 +1,4 @@
-import { respellOldName, type StandardSetting } from "../../../sim/parts/settings/setting.ts";
+import type { DisplayedSetting } from "../../../sim/parts/settings/setting.ts";
 import { findNearestName, findSynonym } from "../../../sim/parts/text/nearest.ts";
 import { getComparisonProfile } from "./databases.ts";
 
@@ -6,16 +6,14 @@ import { getComparisonProfile } from "./databases.ts";
 export function suggestSetting(
   name: string,
   systems: readonly { readonly name: string }[],
-  settings: readonly StandardSetting[],
+  settings: readonly DisplayedSetting[],
   paths: readonly string[] = [],
 ): string {
   const names = settings.flatMap((each) => [each.name, ...(each.native ?? [])]);
   const letter = findSynonym(name, ["N", "R", "W"]) ?? "";
   const [hint] = systems.flatMap((each) => getComparisonProfile(each).quorumHints?.[letter] ?? []);
   if (hint && !names.includes(letter)) return `: ${hint}`;
-  // The key of a path is not a misspelling of a setting's old name.
-  const word = findSynonym(name, paths) ? name : respellOldName(name, settings);
-  const nearest = findNearestName(word, [...names, "bug", ...paths]);
+  const nearest = findNearestName(name, [...names, "bug", ...paths]);
   return nearest
     ? `: did you mean ${nearest}?`
     : ": it is not modeled; docs/generated/settings.md lists the settings that are";

@@ -12,7 +12,7 @@ import { sendHeartbeats, tryToServe } from "./lease.ts";
 import { settleMembership } from "./membership.ts";
 import type { GroupEffects } from "./messages.ts";
 import { findNewCommitPosition } from "./quorum-commit.ts";
-import { getSettings, hasConsensusBug } from "./settings.ts";
+import { hasConsensusBug } from "./settings.ts";
 import { isLeading, type MemberState } from "./state.ts";
 
 /** On the leader, commits the records that are durable on a quorum. */
@@ -59,7 +59,7 @@ function announceCommit<Record extends Entry>(
 ): void {
   if (state.noticeDue) return;
   state.noticeDue = true;
-  const { commitNotificationDelay } = getSettings(state);
+  const { commitNotificationDelay } = state.setup.config;
   effects.setTimer("commit-notice", commitNotificationDelay, commitNotificationDelay);
 }
 

@@ -18,7 +18,6 @@ import { startElection } from "./election.ts";
 import type { Entry } from "./entry.ts";
 import { isLeaderUnableToRenew } from "./lease-lapse.ts";
 import type { LeaderHealth } from "./messages.ts";
-import { getSettings } from "./settings.ts";
 import { canStartElection, findBallotProposer, isLeading } from "./state.ts";
 import { armDetection } from "./step-down.ts";
 
@@ -29,7 +28,7 @@ import { armDetection } from "./step-down.ts";
 export function onDetect<Record extends Entry>(context: Context<Record>): void {
   const { state, at, effects } = context;
   if (state.role !== "follower" || state.delegated !== undefined) return;
-  const { failureDetectionTimeout, failureDetectionJitter } = getSettings(state);
+  const { failureDetectionTimeout, failureDetectionJitter } = state.setup.config;
   const remaining = (failureDetectionTimeout - between(state.lastHeardAt, at)) as Duration;
   // Checking once when the timer expires is cheaper than resetting it on every message from the
   // leader.
@@ -73,7 +72,7 @@ export function onElectionTimeout<Record extends Entry>(context: Context<Record>
 /** Asks every peer except the suspected leader whether the leader is healthy. */
 function queryLeaderHealth<Record extends Entry>(context: Context<Record>): void {
   const { state, effects } = context;
-  const { preVote, preVoteTimeout } = getSettings(state);
+  const { preVote, preVoteTimeout } = state.setup.config;
   if (!preVote) return startElection(context);
   const { leader } = state;
   state.role = "asking";
@@ -112,7 +111,7 @@ export function onAskLeaderHealth<Record extends Entry>(
   dropDelegationTo(context, from);
   const silence = between(state.lastHeardAt, at);
   const hasHeardLeader =
-    state.leader !== undefined && silence < getSettings(state).failureDetectionTimeout;
+    state.leader !== undefined && silence < state.setup.config.failureDetectionTimeout;
   const isDelegated = state.delegated !== undefined;
   const isFollowing = state.role === "follower" && (hasHeardLeader || isDelegated);
   const healthy = isLeading(state) || (isFollowing && !isLeaderUnableToRenew(state, at));
@@ -147,7 +146,7 @@ export function onAskTimeout<Record extends Entry>(context: Context<Record>): vo
   effects.mark("nobody-answers");
   state.role = "follower";
   state.unanswered = [];
-  const { electionTimeout, electionJitter } = getSettings(state);
+  const { electionTimeout, electionJitter } = state.setup.config;
   // After a lost handover, the old leader and its successor each take the other for the leader.
   // Neither would ask the other, although together they can be a majority.
   if (findBallotProposer(state, state.promised) === state.self) state.leader = undefined;

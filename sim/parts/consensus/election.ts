@@ -17,7 +17,7 @@ import { type Entry, getMembershipChange } from "./entry.ts";
 import { promiseBallot } from "./follower.ts";
 import { sumRecordBytes } from "./log.ts";
 import type { HandOver, Outdated, Prepare, Promised } from "./messages.ts";
-import { getSettings, hasConsensusBug } from "./settings.ts";
+import { hasConsensusBug } from "./settings.ts";
 import { type Candidacy, canStartElection, isLeading, type MemberState } from "./state.ts";
 import { listUnexpiredLeases, stepDown } from "./step-down.ts";
 import { takeOver } from "./takeover.ts";
@@ -52,7 +52,7 @@ export function startElection<Record extends Entry>(
   effects.cancelTimer("ask");
   effects.mark("election-started");
   effects.persist({ kind: "promise", ballot });
-  const { electionTimeout, electionJitter } = getSettings(state);
+  const { electionTimeout, electionJitter } = state.setup.config;
   effects.setTimer("election", electionTimeout, (electionTimeout + electionJitter) as Duration);
 }
 
@@ -201,7 +201,7 @@ export function onOutdated<Record extends Entry>(
   if (promised <= state.promised || state.role === "follower") return;
   stepDown(context);
   // If the other candidate does not become leader soon, this member tries again.
-  const { electionTimeout, electionJitter } = getSettings(state);
+  const { electionTimeout, electionJitter } = state.setup.config;
   const maxTimeout = (electionTimeout + electionJitter) as Duration;
   effects.setTimer("election", electionTimeout, maxTimeout);
 }

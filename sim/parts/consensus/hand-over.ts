@@ -11,14 +11,13 @@ import type { Address } from "../../kernel/role.ts";
 import type { Context } from "./context.ts";
 import type { Entry } from "./entry.ts";
 import type { GroupEffects } from "./messages.ts";
-import { getSettings } from "./settings.ts";
 import { isLeading, type MemberState } from "./state.ts";
 import { keepsServingAfterRelease, stepDown } from "./step-down.ts";
 
 /** On the leader, chooses a successor and starts waiting for it to catch up. */
 export function beginHandOver<Record extends Entry>(context: Context<Record>): void {
   const { state, effects } = context;
-  const { leadershipTransferTimeout } = getSettings(state);
+  const { leadershipTransferTimeout } = state.setup.config;
   state.successor = chooseSuccessor(state);
   effects.mark("hand-over-begun");
   effects.setTimer("hand-over", leadershipTransferTimeout, leadershipTransferTimeout);

@@ -10,7 +10,7 @@
 import { between, type LocalTime } from "../../kernel/time.ts";
 import type { Entry } from "./entry.ts";
 import type { Heartbeat } from "./messages.ts";
-import { getSettings, hasConsensusBug } from "./settings.ts";
+import { hasConsensusBug } from "./settings.ts";
 import type { MemberState } from "./state.ts";
 
 /** Starts, extends or ends the follower's record of the lapse. */
@@ -28,7 +28,7 @@ export function trackLeaseLapse(
   const continues =
     lapse?.ballot === ballot &&
     lapse.expiredAt === expiredAt &&
-    between(lapse.last, at) < getSettings(state).failureDetectionTimeout;
+    between(lapse.last, at) < state.setup.config.failureDetectionTimeout;
   state.leaseLapse = { ballot, expiredAt, first: continues ? lapse.first : at, last: at };
 }
 
@@ -38,7 +38,7 @@ export function isLeaderUnableToRenew(
   at: LocalTime,
 ): boolean {
   if (lapse === undefined || lapse.ballot !== promised) return false;
-  const { failureDetectionTimeout } = getSettings({ setup });
+  const { failureDetectionTimeout } = setup.config;
   return (
     between(lapse.first, lapse.last) >= failureDetectionTimeout &&
     between(lapse.last, at) < failureDetectionTimeout

@@ -16,7 +16,7 @@ import { majority } from "../replication/quorum.ts";
 import type { Context } from "./context.ts";
 import type { Entry } from "./entry.ts";
 import type { GroupEffects } from "./messages.ts";
-import { getSettings, hasConsensusBug } from "./settings.ts";
+import { hasConsensusBug } from "./settings.ts";
 import type { MemberState, Progress } from "./state.ts";
 
 /**
@@ -47,7 +47,7 @@ export function getServingDeadline(state: MemberState<Entry>): LocalTime | undef
 export function onHeartbeatTimer<Record extends Entry>(context: Context<Record>): void {
   const { state, at } = context;
   if (state.uptime !== undefined) {
-    const { leaderHeartbeatInterval, leaseRenewalInterval } = getSettings(state);
+    const { leaderHeartbeatInterval, leaseRenewalInterval } = state.setup.config;
     const beats =
       1 +
       (Math.floor(state.uptime / leaderHeartbeatInterval) %
@@ -71,7 +71,7 @@ export function sendHeartbeats<Record extends Entry>({
   effects,
   protocol: { delegation },
 }: Context<Record>): void {
-  const { leaderHeartbeatInterval, leaseRenewalInterval } = getSettings(state);
+  const { leaderHeartbeatInterval, leaseRenewalInterval } = state.setup.config;
   const isRenewalDue = at >= after(state.lastRenewal, leaseRenewalInterval) || at >= state.leaseEnd;
   if (isRenewalDue) state.lastRenewal = at;
   const renew = isRenewalDue ? at : undefined;
@@ -112,7 +112,7 @@ export function wakeHeartbeats<Record extends Entry>(
   if (state.isHeartbeatTimerSet) return;
   state.isHeartbeatTimerSet = true;
   state.hasJustWoken = true;
-  const { leaderHeartbeatInterval } = getSettings(state);
+  const { leaderHeartbeatInterval } = state.setup.config;
   effects.setTimer("heartbeat", leaderHeartbeatInterval, leaderHeartbeatInterval);
 }
 
@@ -129,7 +129,7 @@ export function onGrant(
 
 /** Extends the lease from the latest request that a quorum, including the leader, has granted. */
 function extendLease(state: MemberState<Entry>, at: LocalTime): void {
-  const { leaderLease, leaseSafetyMargin } = getSettings(state);
+  const { leaderLease, leaseSafetyMargin } = state.setup.config;
   const grantedRequestTimes: LocalTime[] = [];
   for (const progress of state.progress.values()) {
     if (progress.granted !== undefined) grantedRequestTimes.push(progress.granted);

@@ -10,7 +10,6 @@ import type { Context } from "./context.ts";
 import type { Entry } from "./entry.ts";
 import { sumRecordBytes } from "./log.ts";
 import type { GroupEffects } from "./messages.ts";
-import { getSettings } from "./settings.ts";
 import { ballotAt, type MemberState, type Progress } from "./state.ts";
 
 /** Sends newly logged records, unless the follower is still catching up on earlier ones. */
@@ -37,7 +36,7 @@ export function sendBatch<Record extends Entry>(context: Context<Record>, peer: 
     progress.next = (state.log.last + 1) as Lsn;
     return protocol.store.snapshots?.sendCopy(state, peer, effects);
   }
-  const { maxAppendBatchSize } = getSettings(state);
+  const { maxAppendBatchSize } = state.setup.config;
   const records = recordsBetween(state.log, progress.next, progress.next + maxAppendBatchSize - 1);
   progress.next = (progress.next + records.length) as Lsn;
   effects.mark("records-sent-again");
@@ -70,7 +69,7 @@ export function noteProgress(state: MemberState<Entry>, from: Address, upTo: Lsn
   if (upTo > state.log.last) {
     // A former leader that committed alone can have more records than its successor. It never
     // replaces a committed record, so resending would not help, and the replicas stay diverged.
-    if (getSettings(state).writeQuorum === 1) return;
+    if (state.setup.config.writeQuorum === 1) return;
     throw new InvariantViolation(
       `${from} acknowledged position ${upTo}, which is beyond the end of the leader's log`,
     );
@@ -91,7 +90,7 @@ export function resendFrom<Record extends Entry>(
 ): void {
   const { state, at } = context;
   const progress = getFollowerProgress(state, peer);
-  if (at < after(progress.rewound, getSettings(state).appendRetryInterval)) return;
+  if (at < after(progress.rewound, state.setup.config.appendRetryInterval)) return;
   progress.rewound = at;
   progress.next = (Math.min(matchedUpTo, state.log.last) + 1) as Lsn;
   sendBatch(context, peer);

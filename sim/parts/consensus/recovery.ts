@@ -17,7 +17,6 @@ import type { Context } from "./context.ts";
 import type { Entry } from "./entry.ts";
 import { adoptMembership, committedMembership, noteLogged } from "./membership.ts";
 import type { AskCopy, GroupEffects, RecoverAnswer, RecoveryMessage } from "./messages.ts";
-import { getSettings } from "./settings.ts";
 import {
   ballotAt,
   findBallotProposer,
@@ -40,7 +39,7 @@ export function recover<Record extends Entry>(
   effects.mark("recovery-asked");
   for (const peer of listRecoveryPeers(state))
     effects.send(peer, { kind: "recover", nonce: state.recoveryNonce });
-  const { recoveryRetryInterval } = getSettings(state);
+  const { recoveryRetryInterval } = state.setup.config;
   effects.setTimer("recover", recoveryRetryInterval, recoveryRetryInterval);
 }
 

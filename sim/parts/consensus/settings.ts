@@ -1,5 +1,4 @@
 import type { Duration } from "../../kernel/time.ts";
-import { resolveAliases, type WithOldNames } from "../settings/resolve-aliases.ts";
 
 /**
  * The settings for replication, elections and leases. Each protocol supplies the values and their
@@ -82,13 +81,3 @@ interface Configured {
 
 export const hasConsensusBug = ({ setup }: Configured, bug: ConsensusBug): boolean =>
   setup.config.bugs.includes(bug);
-
-/** A protocol of an earlier release supplies the settings under their old names. */
-export type ReleasedConsensusSettings = WithOldNames<"dynamodb", ConsensusSettings>;
-
-export const getSettings = ({
-  setup: { config },
-}: {
-  readonly setup: { readonly config: ConsensusSettings | ReleasedConsensusSettings };
-}): ConsensusSettings =>
-  "preVote" in config ? config : resolveAliases<ConsensusSettings>("dynamodb", config);

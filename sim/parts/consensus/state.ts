@@ -5,7 +5,7 @@ import type { LocalTime } from "../../kernel/time.ts";
 import { type Ballot, getBallotProposer, noBallot } from "../replication/ballot.ts";
 import { type Lsn, type ReplicatedLog, recordAt } from "../replication/replicated-log.ts";
 import type { Entry, MembershipChange } from "./entry.ts";
-import type { ConsensusSettings, ReleasedConsensusSettings } from "./settings.ts";
+import type { ConsensusSettings } from "./settings.ts";
 
 export interface LogState<Record extends Entry> {
   log: ReplicatedLog<Record>;
@@ -188,7 +188,7 @@ export interface MemberState<Record extends Entry>
     LeaseState,
     LeaderState {
   readonly setup: {
-    readonly config: ConsensusSettings | ReleasedConsensusSettings;
+    readonly config: ConsensusSettings;
     /**
      * "log" for a log replica, which stores only the log and votes but never leads. Other members
      * can lead.

@@ -7,7 +7,7 @@ import { between, type Duration, type LocalTime } from "../../kernel/time.ts";
 import type { Context } from "./context.ts";
 import type { Entry } from "./entry.ts";
 import type { GroupEffects, Promised } from "./messages.ts";
-import { getSettings, hasConsensusBug } from "./settings.ts";
+import { hasConsensusBug } from "./settings.ts";
 import { isLeading, type MemberState } from "./state.ts";
 
 /**
@@ -45,7 +45,7 @@ export function armDetection<Record extends Entry>(
   state: MemberState<Record>,
   effects: GroupEffects<Record>,
 ): void {
-  const { failureDetectionTimeout, failureDetectionJitter } = getSettings(state);
+  const { failureDetectionTimeout, failureDetectionJitter } = state.setup.config;
   effects.setTimer(
     "detect",
     failureDetectionTimeout,

@@ -1,9 +1,18 @@
-/** Translates between the released and the standard names in `setting-aliases.ts`. */
+/** Translates the old names in `setting-aliases.ts`. Only code that reads input needs this. */
 
+import { getSystemFamily } from "../../kernel/system-family.ts";
 import { settingAliases } from "./setting-aliases.ts";
 
 /** The owner of a table of settings. */
 export type AliasScope = keyof typeof settingAliases;
+
+/** The scope of a built-in system with renamed settings. A user's own protocol has none. */
+export function findAliasScope(system: string): AliasScope | undefined {
+  const name = getSystemFamily(system);
+  return name !== "client" && Object.hasOwn(settingAliases, name)
+    ? (name as AliasScope)
+    : undefined;
+}
 
 export type SplitText<
   Text,
@@ -32,12 +41,6 @@ export type WithAliases<Scope extends AliasScope, Config> = Config & {
     : never;
 };
 
-/** The settings in `Config` under their released names only. */
-export type WithOldNames<Scope extends AliasScope, Config> = Omit<
-  WithAliases<Scope, Config>,
-  AliasPairs<Scope> extends `${string}:${infer Name}` | "" ? Name : never
->;
-
 export interface SettingAlias {
   readonly old: string;
   readonly standard: string;
@@ -63,7 +66,7 @@ export function listAliases(scope: AliasScope): readonly SettingAlias[] {
 }
 
 /** Finds the alias of a setting by either of its names. */
-export const findAlias = (scope: AliasScope | undefined, name: string): SettingAlias | undefined =>
+const findAlias = (scope: AliasScope | undefined, name: string): SettingAlias | undefined =>
   scope && listAliases(scope).find(({ old, standard }) => name === old || name === standard);
 
 /** Returns the rules for `validateOptions` that accept the old names. */
@@ -81,7 +84,7 @@ export const acceptAliases = <Scope extends AliasScope>(scope: Scope) =>
  * @throws RangeError if a setting is given under both of its names
  */
 export function resolveAliases<Resolved extends object = Record<string, string>>(
-  scope: AliasScope,
+  scope: AliasScope | undefined,
   options: object = {},
 ): Resolved {
   const resolved = new Map<string, unknown>();
@@ -96,14 +99,5 @@ export function resolveAliases<Resolved extends object = Record<string, string>>
   return Object.fromEntries(resolved) as Resolved;
 }
 
-export const toStandardValue = <Value>(alias: SettingAlias | undefined, value: Value) =>
+const toStandardValue = <Value>(alias: SettingAlias | undefined, value: Value) =>
   alias?.values.find(({ old }) => old === value)?.standard ?? value;
-
-/** Restores the released keys, for a hash or a result. */
-export const toReleasedKeys = <Value>(
-  scope: AliasScope,
-  values: Readonly<Record<string, Value>>,
-): Record<string, Value> =>
-  Object.fromEntries(
-    Object.entries(values).map(([name, value]) => [findAlias(scope, name)?.old ?? name, value]),
-  );

@@ -1,7 +1,7 @@
 /**
- * The released names of renamed settings. `old:standard` renames a setting, and
- * `setting=old:standard` renames a value of a renamed setting. Every input accepts both names.
- * Results and hashes keep the old ones.
+ * The old names of renamed settings. `old:standard` renames a setting, and `setting=old:standard`
+ * renames a value of a renamed setting. Every input accepts both names, and all output has the
+ * standard ones.
  */
 
 export const settingAliases = {

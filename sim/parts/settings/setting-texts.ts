@@ -5,16 +5,13 @@
 
 import { didYouMean } from "../text/nearest.ts";
 import { parseNonNegative } from "../text/number-syntax.ts";
-import { type AliasScope, findAlias, toStandardValue } from "./resolve-aliases.ts";
+import { type AliasScope, resolveAliases } from "./resolve-aliases.ts";
 import {
   type DisplayedSetting,
-  defaults,
   listDisplayedSettings,
   listNativeNames,
-  respellOldName,
   type Settings,
   SettingValueError,
-  toStandardSettings,
 } from "./setting.ts";
 
 /**
@@ -42,22 +39,22 @@ export const settingTexts = <Config extends { readonly bugs: readonly string[] }
   shown(config) {
     const values = config as unknown as Readonly<Record<string, unknown>>;
     const bugs = config.bugs.map((bug) => describeBug(bug, bugTable));
-    return [...listDisplayedSettings(table, values, "", scope), ...bugs];
+    return [...listDisplayedSettings(table, values), ...bugs];
   },
 
   changed(config, texts) {
     const changes: Record<string, unknown> = {};
-    for (const [name, text] of Object.entries(texts)) {
+    for (const [name, text] of Object.entries(resolveAliases(scope, texts))) {
       if (name === "bug") {
         const added = text.split(",").map((bug) => requireKnownBug(bug, bugTable));
         changes.bugs = [...config.bugs, ...added];
         continue;
       }
-      const key = findSettingKey(table, findAlias(scope, name)?.standard ?? name, scope);
+      const key = findSettingKey(table, name);
       if (Object.hasOwn(changes, key)) {
         throw new RangeError(`setting ${key} is given twice, under different names`);
       }
-      changes[key] = parseSetting(table[key]!, name, toStandardValue(findAlias(scope, key), text));
+      changes[key] = parseSetting(table[key]!, name, text);
     }
     return changes as Partial<Config>;
   },
@@ -73,14 +70,13 @@ const describeBug = (bug: string, bugTable: InjectedBugTable): DisplayedSetting 
 });
 
 /** Returns the table's key for a setting's name or for one of its native names. */
-function findSettingKey(table: Settings, name: string, scope?: AliasScope): string {
+function findSettingKey(table: Settings, name: string): string {
   if (Object.hasOwn(table, name)) return name;
   const keys = Object.keys(table);
   const key = keys.find((each) => listNativeNames(table[each]!).includes(name));
   if (key !== undefined) return key;
   const nativeNames = Object.values(table).flatMap(listNativeNames);
-  const settings = toStandardSettings(listDisplayedSettings(table, defaults(table), "", scope));
-  const hint = didYouMean(respellOldName(name, settings), [...keys, ...nativeNames, "bug"]);
+  const hint = didYouMean(name, [...keys, ...nativeNames, "bug"]);
   throw new RangeError(`unknown setting "${name}"${hint}`);
 }
 

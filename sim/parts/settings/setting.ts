@@ -6,10 +6,9 @@
 
 import { type Duration, minutes } from "../../kernel/time.ts";
 import { formatDuration, parseMicroseconds } from "../text/duration-text.ts";
-import { findNearestName, nearestSuffix } from "../text/nearest.ts";
+import { nearestSuffix } from "../text/nearest.ts";
 import { parseNonNegative, parseShare } from "../text/number-syntax.ts";
 import { type OptionKeys, validateOptions } from "./options.ts";
-import { type AliasScope, findAlias } from "./resolve-aliases.ts";
 
 export interface SettingDefinition<T> {
   readonly default: T;
@@ -219,10 +218,6 @@ export const listNativeNames = ({
 export interface DisplayedSetting {
   readonly name: string;
   readonly value: string;
-  /** The name to show, if the setting was renamed. `name` is then its released name. */
-  readonly standardName?: string;
-  /** The value to show, if the value was renamed. */
-  readonly standardValue?: string;
   readonly unit: string;
   readonly isDefault: boolean;
   readonly meaning: string;
@@ -238,17 +233,16 @@ export const listDisplayedSettings = (
   table: Settings,
   values: Readonly<Record<string, unknown>>,
   prefix = "",
-  scope?: AliasScope,
 ): DisplayedSetting[] =>
-  Object.entries(table).map(([name, setting]) =>
-    Object.assign(identifySetting(name, setting.format(values[name]), prefix, scope), {
-      unit: setting.unit,
-      isDefault: values[name] === setting.default,
-      meaning: setting.meaning + describeChoices(setting),
-      source: setting.source,
-      ...(setting.native === undefined ? {} : { native: listNativeNames(setting) }),
-    }),
-  );
+  Object.entries(table).map(([name, setting]) => ({
+    name: prefix + name,
+    value: setting.format(values[name]),
+    unit: setting.unit,
+    isDefault: values[name] === setting.default,
+    meaning: setting.meaning + describeChoices(setting),
+    source: setting.source,
+    ...(setting.native === undefined ? {} : { native: listNativeNames(setting) }),
+  }));
 
 /** Lists a choice's values, unless its description has them all or they are too many to read. */
 function describeChoices({ meaning, words = [] }: { meaning: string; words?: readonly string[] }) {
@@ -258,56 +252,12 @@ function describeChoices({ meaning, words = [] }: { meaning: string; words?: rea
   return ` Values: ${words.join(", ")}.`;
 }
 
-function identifySetting(name: string, value: string, prefix: string, scope?: AliasScope) {
-  const alias = findAlias(scope, name);
-  const oldValue = alias?.values.find(({ standard }) => standard === value)?.old;
-  return {
-    name: prefix + (alias?.old ?? name),
-    value: oldValue ?? value,
-    ...(alias && { standardName: prefix + name }),
-    ...(oldValue && { standardValue: value }),
-  };
-}
+/** Whether `wanted` is the setting's name or one of its native names. */
+export const hasName = ({ name, native = [] }: DisplayedSetting, wanted: string): boolean =>
+  name === wanted || native.includes(wanted);
 
-/** A setting under its standard name. `alias` is its released name, if that differs. */
-export type StandardSetting = DisplayedSetting & { readonly alias?: string };
-
-/** Systems and results list settings by their released names. Read them through this function. */
-export const toStandardSettings = (settings: readonly DisplayedSetting[]): StandardSetting[] =>
-  settings.map(({ standardName, standardValue, ...setting }) =>
-    standardName === undefined
-      ? setting
-      : Object.assign(setting, {
-          name: standardName,
-          value: standardValue ?? setting.value,
-          alias: setting.name,
-        }),
-  );
-
-/** Whether `wanted` is the setting's standard name, its released name or a native name. */
-export const hasName = (
-  { name, standardName, alias, native = [] }: StandardSetting,
-  wanted: string,
-): boolean => [name, standardName, alias, ...native].includes(wanted);
-
-/** Turns a misspelled old name into its standard name, so that no hint suggests an old name. */
-export function respellOldName(input: string, settings: readonly StandardSetting[]): string {
-  const names = settings.flatMap(({ name, alias = name, native = [] }) => [name, alias, ...native]);
-  const nearest = findNearestName(input, names);
-  return (nearest && settings.find(({ alias }) => alias === nearest)?.name) ?? input;
-}
-
-/** Includes the released names, which a user's checks may read. */
-export const indexSettingValues = (settings: readonly DisplayedSetting[]): Record<string, string> =>
-  Object.fromEntries(
-    [...settings, ...toStandardSettings(settings)].map(({ name, value }) => [name, value]),
-  );
-
-/** Returns the standard value of the setting with this name. */
-export function findSettingValue(settings: readonly DisplayedSetting[], name: string) {
-  const setting = settings.find((each) => hasName(each, name));
-  return setting?.standardValue ?? setting?.value;
-}
+export const findSettingValue = (settings: readonly DisplayedSetting[], name: string) =>
+  settings.find((each) => hasName(each, name))?.value;
 
 export function defaults<Table extends Settings>(table: Table): Values<Table> {
   const entries = Object.entries(table).map(([name, setting]) => [name, setting.default]);

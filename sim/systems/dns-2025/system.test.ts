@@ -8,8 +8,8 @@ test("settings and bugs are parsed from strings, and invalid ones are rejected w
     bug: "age-from-the-newest-plan",
   });
   const value = (name: string) => system.settings.find((each) => each.name === name)?.value;
-  t.is(value("remedy"), "compare-and-set");
-  t.is(value("cleanUp"), "keeps-referenced");
+  t.is(value("recordUpdateCheck"), "compare-and-set");
+  t.is(value("cleanupPolicy"), "keep-referenced");
   t.is(value("ttl"), "1s", "what was set before stays");
   t.is(value("bug"), "age-from-the-newest-plan");
   t.throws(() => system.with({ remedy: "hope" }), {

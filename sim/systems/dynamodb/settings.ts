@@ -37,7 +37,5 @@ const unusedReason =
  */
 export const listSinglePartitionSettings = (config: Config): DisplayedSetting[] =>
   listDynamoDbSettings(config).map((setting) =>
-    tableSettingNames.has(setting.standardName ?? setting.name)
-      ? { ...setting, unused: unusedReason }
-      : setting,
+    tableSettingNames.has(setting.name) ? { ...setting, unused: unusedReason } : setting,
   );

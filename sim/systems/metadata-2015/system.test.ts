@@ -11,8 +11,8 @@ test("settings and bugs can be given as text", (t) => {
     backOff: "on",
     bug: "lease-from-receipt",
   });
-  t.is(settingOf(system, "timeLimit"), "8s");
-  t.is(settingOf(system, "backOff"), "on");
+  t.is(settingOf(system, "membershipRequestTimeout"), "8s");
+  t.is(settingOf(system, "retryBackoff"), "on");
   t.is(settingOf(system, "metadataCores"), "24", "what was set before stays");
   t.is(settingOf(system, "bug"), "lease-from-receipt");
 });

@@ -2,7 +2,6 @@
 
 import type { EffectiveSetting } from "../../kernel/system.ts";
 import { us } from "../../kernel/time.ts";
-import { findAlias } from "../../parts/settings/resolve-aliases.ts";
 import { listNativeNames } from "../../parts/settings/setting.ts";
 import { counted } from "../../parts/text/counted.ts";
 import { formatDuration } from "../../parts/text/duration-text.ts";
@@ -29,8 +28,7 @@ const engineSpecificSettings: Readonly<Record<string, Engine>> = {
 } satisfies Partial<Record<SettingName, Engine>>;
 
 export function annotateSetting(setting: EffectiveSetting, config: Config): EffectiveSetting {
-  const requiredEngine =
-    engineSpecificSettings[setting.standardName ?? setting.name] ?? config.engine;
+  const requiredEngine = engineSpecificSettings[setting.name] ?? config.engine;
   if (requiredEngine !== config.engine)
     return { ...setting, unused: `only ${engineNames[requiredEngine]} has this setting` };
   if (setting.name !== "synchronousModeStrict") return setting;
@@ -39,9 +37,7 @@ export function annotateSetting(setting: EffectiveSetting, config: Config): Effe
 }
 
 const isSpecified = (explicitNames: readonly string[], name: SettingName): boolean =>
-  explicitNames.some((each) =>
-    [name, findAlias("relational", name)?.old, ...listNativeNames(settings[name])].includes(each),
-  );
+  explicitNames.some((each) => [name, ...listNativeNames(settings[name])].includes(each));
 
 const expiresBeforeRenewal = (config: Config): boolean =>
   config.leaderLockRenewalInterval >= config.leaderLockTtl * (1 - clockMargin);

@@ -73,14 +73,14 @@ function createSystem(options: Options, explicitNames: readonly string[]): Syste
     ...listWarnings(config, changes, explicitNames),
   ];
   return {
-    name: "relational",
+    name: config.engine === "mysql" ? "mysql" : "postgres",
     settings: listSettings(config).map((setting) => annotateSetting(setting, config)),
     ...(warnings.length > 0 && { warnings }),
     deploy: (plan) => deploy(plan, config, options, explicitNames),
     with: (texts) =>
       createSystem({ ...options, ...parseSettings(config, texts) }, [
         ...explicitNames,
-        ...Object.keys(texts),
+        ...Object.keys(resolveAliases("relational", texts)),
       ]),
   };
 }

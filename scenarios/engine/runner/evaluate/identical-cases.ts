@@ -4,7 +4,6 @@ import { describeIdenticalRun } from "../../../../properties/outcome/identical-r
 import { getCaseLabel } from "../../../../properties/results/lead.ts";
 import type { CaseResult, IdenticalRun } from "../../../../properties/results/run-result.ts";
 import { canonicalText } from "../../../../sim/kernel/trace/canonical-text.ts";
-import { toStandardSettings } from "../../../../sim/parts/settings/setting.ts";
 import type { Case, Scenario } from "../../scenario.ts";
 import { chooseLead } from "./lead.ts";
 
@@ -53,9 +52,7 @@ export function markIdenticalCases(
     label: getCaseLabel(run, result),
     fingerprint: result.fingerprint,
     results: [result.measures, inputs[index]!.capacity],
-    settings: Object.fromEntries(
-      toStandardSettings(result.settings).map(({ name, value }) => [name, value]),
-    ),
+    settings: Object.fromEntries(result.settings.map(({ name, value }) => [name, value])),
     source: inputs[index]!.source,
   }));
   const isUnchangedBuiltIn =

@@ -33,7 +33,6 @@ import type {
 } from "../../../../properties/results/run-result.ts";
 import { mergeClientChanges } from "../../../../sim/client/sdk.ts";
 import { groupBy } from "../../../../sim/parts/collections/group-by.ts";
-import { findAlias } from "../../../../sim/parts/settings/resolve-aliases.ts";
 import { hasName } from "../../../../sim/parts/settings/setting.ts";
 import { countOf, shareText } from "../../../../sim/parts/text/number-text.ts";
 import { isOwn } from "../../overrides/own-expectations.ts";
@@ -102,8 +101,8 @@ export const listOverriddenSettings = (
       cases.some(
         (each) =>
           each.system.settings.some((setting) => !setting.isDefault && hasName(setting, name)) ||
-          Object.keys(mergeClientChanges(client, each.client)).some((key) =>
-            [key, findAlias("client", key)?.old].some((one) => name === `client.${one}`),
+          Object.keys(mergeClientChanges(client, each.client)).some(
+            (key) => name === `client.${key}`,
           ),
       ),
   );

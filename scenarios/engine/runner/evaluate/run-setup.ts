@@ -9,7 +9,6 @@ import type { CaseResult, FaultBand } from "../../../../properties/results/run-r
 import { computeMaxItemSize } from "../../../../sim/client/workload/value-size.ts";
 import { isRecorded } from "../../../../sim/client/workload/workload.ts";
 import { joinWithAnd } from "../../../../sim/faults/fault-formatting.ts";
-import { toStandardSettings } from "../../../../sim/parts/settings/setting.ts";
 import { bytesText, countOf, lengthText } from "../../../../sim/parts/text/number-text.ts";
 import { formatCapacity } from "../../capacity-text.ts";
 import type { ClientGroup } from "../prepare/client-placement.ts";
@@ -62,7 +61,7 @@ function summarizeCases(cases: readonly PreparedCase[], results: readonly CaseRe
 }
 
 function describeSettings({ settings }: CaseResult): string {
-  const changed = toStandardSettings(settings).flatMap(({ name, value, isDefault }) =>
+  const changed = settings.flatMap(({ name, value, isDefault }) =>
     isDefault ? [] : `${name}=${value}`,
   );
   return changed.length > 0 ? ` Changed settings: ${changed.join(", ")}.` : "";

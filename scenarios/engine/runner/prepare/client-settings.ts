@@ -9,15 +9,12 @@ import {
 } from "../../../../sim/client/sdk.ts";
 import type { ClientSettings } from "../../../../sim/client/settings.ts";
 import type { System } from "../../../../sim/kernel/system.ts";
-import { resolveAliases } from "../../../../sim/parts/settings/resolve-aliases.ts";
 import {
   type DisplayedSetting,
   defaults,
   listDisplayedSettings,
   type Settings,
   SettingValueError,
-  type StandardSetting,
-  toStandardSettings,
 } from "../../../../sim/parts/settings/setting.ts";
 import type { Scenario } from "../../scenario.ts";
 
@@ -35,7 +32,7 @@ export function resolveClientSettings(
   const settings: Record<string, unknown> = {};
   const { retries } = getSystemDriver(system);
   const table = getClientSettingDefinitions(retries);
-  for (const [name, text] of Object.entries(resolveAliases("client", texts))) {
+  for (const [name, text] of Object.entries(texts)) {
     const definition = Object.hasOwn(table, name) ? table[name] : undefined;
     if (definition === undefined) throw new RangeError(formatUnknownSetting(name, table));
     const parsed = definition.parse(text);
@@ -74,7 +71,7 @@ export function resolveClientOverrides(
 ): Partial<ClientSettings> {
   const settings = resolveClientSettings(system, deployment, texts);
   if (getSystemDriver(system).retries?.sdks === undefined) return settings;
-  const given = { ...mergeClientChanges(deployment.client), ...resolveAliases("client", texts) };
+  const given = { ...mergeClientChanges(deployment.client), ...texts };
   return Object.fromEntries(Object.entries(settings).filter(([name]) => name in given));
 }
 
@@ -91,12 +88,10 @@ export const describeClientSettings = (
     getClientSettingDefinitions(getSystemDriver(system).retries),
     settings as Readonly<Record<string, unknown>>,
     "client.",
-    "client",
   );
 
-/** Lists the system's and its clients' settings under their standard names. */
+/** Lists the system's and its clients' settings. */
 export const listAllSettings = (
   system: System,
   client = resolveClientSettings(system, {}, {}),
-): readonly StandardSetting[] =>
-  toStandardSettings([...system.settings, ...describeClientSettings(system, client)]);
+): readonly DisplayedSetting[] => [...system.settings, ...describeClientSettings(system, client)];

@@ -5,7 +5,6 @@
 import { isRecorded, type Workload } from "../../../../sim/client/workload/workload.ts";
 import { canonicalText } from "../../../../sim/kernel/trace/canonical-text.ts";
 import { Fingerprint } from "../../../../sim/kernel/trace/fingerprint.ts";
-import { toReleasedKeys } from "../../../../sim/parts/settings/resolve-aliases.ts";
 import type { Scenario } from "../../scenario.ts";
 import type { PreparedCase } from "./prepare.ts";
 
@@ -17,7 +16,7 @@ export function computeConfigHash(scenario: Scenario, prepared: readonly Prepare
     const topologyGroup = clientGroups.find(({ tenant }) => tenant === undefined);
     const load = topologyGroup === undefined ? undefined : toHashInput(topologyGroup.workload);
     const settings = system.settings.map(({ name: setting, value }) => `${setting}=${value}`);
-    const clientSettings = toReleasedKeys("client", assembled.clientSettings);
+    const { clientSettings } = assembled;
     const { machines } = deployment;
     addWithKeys(
       fingerprint,
@@ -36,7 +35,7 @@ export function computeConfigHash(scenario: Scenario, prepared: readonly Prepare
       const text = canonicalText({
         tenant,
         load: toHashInput(workload),
-        settings: toReleasedKeys("client", settings),
+        settings,
         from,
         until,
         clients,

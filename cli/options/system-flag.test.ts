@@ -74,8 +74,9 @@ test("an option that sets the times keeps the fault as it is written [slow]", as
   }
 });
 
-test("a run of 0.6.0 on another database replays with its short fault [slow]", async (t) => {
+test("a run of 0.6.0 on another database replays with the current model [slow]", async (t) => {
   const file = new URL("../test/released/0.6.0/other-system.json", import.meta.url);
   const { code, out } = await createCli(t).type("replay", fileURLToPath(file));
-  t.is(code, 0, out);
+  t.is(code, 1, out);
+  t.regex(out, /^different — .* events in mongodb/m);
 });

@@ -156,7 +156,7 @@ for (const [source, schedule] of [
 }
 
 for (const name of ["follower", "silent"])
-  test(`a run of 0.4.0 keeps its clients and the timing of setImmediate: ${name} [slow]`, async (t) => {
+  test(`a program's run of 0.4.0 replays with the current model: ${name} [slow]`, async (t) => {
     const { directory } = consumer(t);
     cpSync(new URL("../../test/released/0.4.0/programs", import.meta.url), directory, {
       recursive: true,
@@ -169,6 +169,6 @@ for (const name of ["follower", "silent"])
       `./${name}.mjs`,
       "--json",
     );
-    t.is(code, 0, out + err);
-    t.true(JSON.parse(out).identical, out);
+    t.is(code, 1, out + err);
+    t.like(JSON.parse(out), { identical: false, versions: { recorded: "0.4.0" } });
   });

@@ -28,5 +28,8 @@ faults: [{ at: 1s, wipe: storage-a-1, for: 1s }]`);
     ...file,
     cases: [{ name: "a", system, expect: [holds(hasStepCount)] }],
   });
-  t.like(result.cases[0]!.properties.find(({ name }) => name === hasStepCount.name), { verdict: "holds" });
+  t.like(
+    result.cases[0]!.properties.find(({ name }) => name === hasStepCount.name),
+    { verdict: "holds" },
+  );
 });

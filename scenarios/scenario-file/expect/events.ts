@@ -1,6 +1,7 @@
 /** Reads `expect.events`: how often the protocol must take a step, or may take it. */
 
 import { atMost } from "../../../properties/checks/finals/at-most.ts";
+import { getSystemFamily } from "../../../sim/kernel/system-family.ts";
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import { holds, reached } from "../../engine/scenario.ts";
 import { isObject } from "../../inputs/parsing.ts";
@@ -29,6 +30,7 @@ export function readEventCount(entry: Entry): FileExpectation {
   return {
     entry,
     name: key,
-    forSystem: ({ name }) => (owners.some(([owner]) => owner === name) ? expectation : undefined),
+    forSystem: ({ name }) =>
+      owners.some(([owner]) => owner === getSystemFamily(name)) ? expectation : undefined,
   };
 }

@@ -22,7 +22,7 @@ type Comparison = Awaited<ReturnType<typeof compareRow>>;
 
 const rows = readMeasurements(availabilityPath) as readonly Row[];
 const path = "docs/generated/availability.md";
-const headings = { cassandra: "Cassandra", mongodb: "MongoDB", relational: "Patroni" };
+const headings = { cassandra: "Cassandra", mongodb: "MongoDB", postgres: "Patroni" };
 const unexplained = "Unexplained.";
 
 /**

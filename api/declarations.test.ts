@@ -141,7 +141,6 @@ protocol({ name: "", deploy, status: [statusOf(leader, ({ term }) => show(term))
 // @ts-expect-error
 statusOf(leader, ({ port }) => show(port));
 
-// Programs for earlier releases
 protocol({ name: "", deploy, status: (_role, state: { term: number }) => show(state.term) });
 protocol({ name: "", deploy, status: (_role, state) => show(state as number) });
 const at = { address: toAddress("a"), machine: "a", setup: {} };

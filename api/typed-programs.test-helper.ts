@@ -59,7 +59,6 @@ everyScenarioHolds(fc.nat().map((crash) => ({ systems: "dynamodb", faults: [{ at
 everyScenarioHolds(fc.record({ systems: fc.constant("dynamodb"), duration: fc.nat() }));
 `;
 
-/** All of this compiles with release 0.5.0. */
 export const validDescriptions = `import { buildScenario, crash, seconds } from "quorate";
 import type { ScenarioDescription, TimelineEntry } from "quorate";
 

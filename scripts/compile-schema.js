@@ -32,7 +32,7 @@ function formatType(/** @type {Schema} */ schema) {
     return 'SchemaTypes["entry"] | (FaultSpec & SchemaTypes["longForm"])';
   if (schema === file.definitions.expect.properties.metrics)
     return 'SchemaTypes["metrics"] & ExpectedMetrics<keyof SchemaTypes["metrics"]>';
-  // Released programs may pass a list of any strings.
+  // A list in a variable without a type annotation has the type string[].
   if (schema === file.properties.randomFaults.properties.kinds.items)
     return `${formatType({ ...schema })} | (string & {})`;
   if ($ref !== undefined) {

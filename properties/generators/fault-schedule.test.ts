@@ -1,7 +1,8 @@
 import test from "ava";
 import fc from "fast-check";
 import { readSchedule } from "../../sim/faults/read-schedule.ts";
-import { type FaultSpec, getFaultEnd, healedAt } from "../../sim/faults/schedule.ts";
+import { healedAt } from "../../sim/faults/schedule.test-helper.ts";
+import { type FaultSpec, getFaultEnd } from "../../sim/faults/schedule.ts";
 import { validateFaultTargets } from "../../sim/faults/unknown-targets.ts";
 import { createStreams } from "../../sim/kernel/random/random.ts";
 import { type Duration, ms, seconds } from "../../sim/kernel/time.ts";

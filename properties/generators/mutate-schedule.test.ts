@@ -1,6 +1,7 @@
 import test from "ava";
 import { readSchedule } from "../../sim/faults/read-schedule.ts";
-import { type FaultSpec, healedAt } from "../../sim/faults/schedule.ts";
+import { healedAt } from "../../sim/faults/schedule.test-helper.ts";
+import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import { validateFaultTargets } from "../../sim/faults/unknown-targets.ts";
 import { createStreams } from "../../sim/kernel/random/random.ts";
 import { seconds } from "../../sim/kernel/time.ts";

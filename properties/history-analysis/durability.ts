@@ -116,13 +116,6 @@ export function assessDurability(history: History): Durability {
 export const summarizeLostWrites = (history: History): readonly LostWrite[] =>
   assessDurability(history).lost;
 
-export const countOverwrittenUpdates = (history: History): number | undefined =>
-  assessDurability(history).overwrittenUpdates;
-
-/** Like `summarizeLostWrites`, but returns the whole operations. */
-export const findLostWrites = (history: History): Operation[] =>
-  [...assessItems(history)].flatMap(({ lost }) => [...lost]).sort(byInvocation);
-
 function* assessItems(history: History) {
   const findReplaced = indexReplacedConditionalWrites(history);
   for (const part of splitHistoryByItem(history))

@@ -17,7 +17,7 @@ import {
   toValues,
   version,
 } from "./attempts.test-helper.ts";
-import { computeRunMetrics, measureRun, type Observed } from "./measures.ts";
+import { measureRun, type Observed } from "./measures.ts";
 import { quantile } from "./quantile.ts";
 import { like, testRule } from "./rule-table.test-helper.ts";
 
@@ -45,7 +45,7 @@ audit     get k -> 1               90..91  ok`);
 type DynamodbRun = Observed & Parameters<typeof computeDynamodbMetrics>[0];
 
 const measuresOf = (run: DynamodbRun): Measures => ({
-  ...computeRunMetrics(run),
+  ...measureRun(run).metrics,
   ...computeDynamodbMetrics(run),
 });
 

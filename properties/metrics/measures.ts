@@ -37,12 +37,6 @@ export interface Observed {
   readonly explainOutage?: OutageContext["explain"];
 }
 
-/**
- * Computes the metrics that every system has. An operation's phase is "load" for the workload and
- * "audit" for the checker's final reads.
- */
-export const computeRunMetrics = (observed: Observed): Measures => measureRun(observed).metrics;
-
 type ClientFacts = Pick<
   CaseFacts,
   "requests" | "outage" | "minorityOutage" | "localOutage" | "endsInOutage" | "possibleOutage"

@@ -3,7 +3,6 @@ import {
   comparedMetrics,
   formatMetric,
   getMetricLabel,
-  isHarmfulValue,
   isHigherBetter,
   listKeyMetrics,
   listScenarioMetrics,
@@ -40,13 +39,6 @@ test("a value omits the unit that its label states", (t) => {
     "25\u00a0%",
   );
   t.is(formatMetric("cartSize", { value: 3, unit: "items" }), "3\u00a0items");
-});
-
-test("a loss is harmful, but a short pause between writes is not", (t) => {
-  t.true(isHarmfulValue("eu.lost", { value: 1, unit: "count" }));
-  t.false(isHarmfulValue("acknowledged", { value: 1, unit: "count" }));
-  t.false(isHarmfulValue("longestOutage", { value: 250, unit: "ms" }));
-  t.true(isHarmfulValue("longestOutage", { value: 251, unit: "ms" }));
 });
 
 test("the key metrics are the scenario's, followed by the standard ones that say something", (t) => {

@@ -92,9 +92,6 @@ export function formatMetric(name: string, measure: Measure): string {
     : trimZeros(plainText(value));
 }
 
-export const isHarmfulValue = (name: string, { value }: Measure): boolean =>
-  value > (findMetricRecord(name)?.harmfulAbove ?? Number.POSITIVE_INFINITY);
-
 export function isHigherBetter(name: string): boolean {
   const record = findMetricRecord(name);
   return record?.isHigherBetter ?? record?.isSuccessShare ?? false;

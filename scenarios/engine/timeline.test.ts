@@ -6,8 +6,21 @@ import { shortenScenario } from "./overrides/shorten-scenario.ts";
 import { applyWorkloadOverrides } from "./overrides/workload-overrides.ts";
 import { runWithObservers } from "./run.ts";
 import { prepare } from "./runner/prepare/prepare.ts";
-import type { Scenario } from "./scenario.ts";
-import { disableEntry, listTimeline } from "./timeline.ts";
+import type { Case, Scenario } from "./scenario.ts";
+import { disableEntries, listTimeline } from "./timeline.ts";
+
+/**
+ * Returns a scenario with only this case, in which the entry at this position of `listTimeline`
+ * does not happen. The deployment, the duration and the other entries stay the same.
+ */
+function disableEntry(scenario: Scenario, scenarioCase: Case, position: number): Scenario {
+  const entry = listTimeline(scenario, scenarioCase)[position];
+  if (entry === undefined) throw new RangeError(`the timeline has no entry ${position}`);
+  return {
+    ...disableEntries(scenario, [entry]),
+    cases: [disableEntries(scenarioCase, [entry])],
+  };
+}
 
 /** Returns the result, and the names of the coverage marks and notes of the run. */
 function run(scenario: Scenario) {
@@ -107,7 +120,7 @@ test("joins that --for or --length cuts off lose no data, and confirm no expecta
   }
 });
 
-test("disableEntry disables only the entry at that position", (t) => {
+test("disabling an entry leaves the other entries enabled", (t) => {
   const scenario = buildScenario({
     ...cassandra,
     faults: [

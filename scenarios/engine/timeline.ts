@@ -107,19 +107,6 @@ export const isStep = ({ kind }: TimelineEntry): boolean =>
   kind !== "fault" && kind !== "random-faults";
 
 /**
- * Returns a scenario with only this case, in which the entry at this position of `listTimeline`
- * does not happen. The deployment, the duration and the other entries stay the same.
- */
-export function disableEntry(scenario: Scenario, scenarioCase: Case, position: number): Scenario {
-  const entry = listTimeline(scenario, scenarioCase)[position];
-  if (entry === undefined) throw new RangeError(`the timeline has no entry ${position}`);
-  return {
-    ...disableEntries(scenario, [entry]),
-    cases: [disableEntries(scenarioCase, [entry])],
-  };
-}
-
-/**
  * Disables those of the entries that a scenario or a case itself holds. Random faults are removed
  * instead, which moves nothing because they follow all other faults.
  */

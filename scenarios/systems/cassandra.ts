@@ -10,11 +10,7 @@ import type { System } from "../../sim/kernel/system.ts";
 import { acceptKeys, type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";
 import { acceptAliases, resolveAliases } from "../../sim/parts/settings/resolve-aliases.ts";
 import { cassandraDriver } from "../../sim/systems/cassandra/driver/driver.ts";
-import {
-  type ReadLevel,
-  readLevels,
-  type SerialLevel,
-} from "../../sim/systems/cassandra/levels.ts";
+import type { ReadLevel, SerialLevel } from "../../sim/systems/cassandra/levels.ts";
 import type { AliasedConfig } from "../../sim/systems/cassandra/settings.ts";
 import { settings } from "../../sim/systems/cassandra/settings.ts";
 import {
@@ -71,8 +67,3 @@ export function judgedAsLinearizable(
   const reads = { ...driver.reads, strong: "linearizable", [level]: "linearizable" } as const;
   return underTest(system, system.checks, { ...driver, reads });
 }
-
-export const cassandraVariants: Readonly<Record<ReadLevel, () => SystemUnderTest>> =
-  Object.fromEntries(
-    readLevels.map((level) => [level, () => cassandraAt(level)] as const),
-  ) as Record<ReadLevel, () => SystemUnderTest>;

@@ -14,7 +14,8 @@ import {
   runPingCluster,
   sent,
 } from "./ping.test-helper.ts";
-import { createFault, getFaultEnd, healedAt } from "./schedule.ts";
+import { healedAt } from "./schedule.test-helper.ts";
+import { createFault, getFaultEnd } from "./schedule.ts";
 import { slowLink } from "./slow-link.ts";
 
 test("every kind creates a fault that has the right name and times and has an effect", (t) => {

@@ -53,7 +53,3 @@ export const stopsMachine = (
 /** Returns a fault's end time, which for an instantaneous fault is its start time. */
 export const getFaultEnd = (spec: FaultSpec): Duration =>
   "until" in spec ? spec.until : spec.from;
-
-/** Returns the time at which the last fault ends, or 0 for an empty schedule. */
-export const healedAt = (schedule: readonly FaultSpec[]): Duration =>
-  schedule.reduce((latest, spec) => Math.max(latest, getFaultEnd(spec)), 0) as Duration;

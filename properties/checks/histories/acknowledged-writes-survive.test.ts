@@ -1,11 +1,11 @@
 import test from "ava";
-import { findLostWrites } from "../../history-analysis/durability.ts";
+import { summarizeLostWrites } from "../../history-analysis/durability.ts";
 import { readSample } from "../samples/read-sample.test-helper.ts";
 import { acknowledgedWritesSurvive } from "./acknowledged-writes-survive.ts";
 
 const historyOf = (...lines: string[]) => readSample(["# by hand", ...lines].join("\n")).history;
 const lostIn = (...lines: string[]) =>
-  findLostWrites(historyOf(...lines)).map(({ request }) => Number(request));
+  summarizeLostWrites(historyOf(...lines)).map(({ request }) => Number(request));
 
 test("nothing is lost if the final read returns the last acknowledged write", (t) => {
   const history = historyOf(
@@ -39,9 +39,9 @@ test("a write that follows a response within one microsecond can be lost", (t) =
     "client-1 put k=2 5..9 ok",
     "audit get k -> 1 9..10 ok",
   );
-  t.is(findLostWrites({ operations }).length, 0);
+  t.is(summarizeLostWrites({ operations }).length, 0);
   const ordered = operations.map((each) => ({ ...each, invokedTick: 1 }));
-  t.like(findLostWrites({ operations: ordered }), [{ request: 2 }]);
+  t.like(summarizeLostWrites({ operations: ordered }), [{ request: 2 }]);
 });
 
 test("either of two concurrent writes may be the final value", (t) => {

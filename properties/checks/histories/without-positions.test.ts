@@ -10,7 +10,7 @@ import { createStreams, type RandomStream } from "../../../sim/kernel/random/ran
 import type { SimTime } from "../../../sim/kernel/time.ts";
 import type { RequestId } from "../../../sim/parts/requests/operation.ts";
 import { type HistoryCheck, runCheck } from "../../contracts/property.ts";
-import { computeStalenessCurves } from "../../metrics/staleness/curves.ts";
+import { computeStaleness } from "../../metrics/staleness/curves.ts";
 import { computeStalenessMetrics } from "../../metrics/staleness/staleness-metrics.ts";
 import { linearizable } from "./linearizable.ts";
 import { logOrderIsLinearizable } from "./log-order-is-linearizable.ts";
@@ -136,5 +136,5 @@ test("a history that fails with positions never passes without them, and values 
 test("staleness metrics are omitted if reads cannot be traced to writes", (t) => {
   const { operations } = withoutPositions(drawHistory(createStreams(3)("figures"), true));
   t.deepEqual(computeStalenessMetrics(operations), {});
-  t.deepEqual(computeStalenessCurves(operations), []);
+  t.deepEqual(computeStaleness({ operations }).curves, []);
 });

@@ -1,8 +1,9 @@
 import test from "ava";
+import { longestOutage } from "../../../sim/client/outage.ts";
 import { at, ms } from "../../../sim/kernel/time.ts";
 import { runCheck } from "../../contracts/property.ts";
 import { readSample } from "../samples/read-sample.test-helper.ts";
-import { longestOutage, writesResume } from "./writes-resume.ts";
+import { writesResume } from "./writes-resume.ts";
 
 const historyOf = (...lines: string[]) => readSample(["# by hand", ...lines].join("\n")).history;
 

@@ -1,4 +1,4 @@
-import { longestOutage, type Outage } from "../../../sim/client/outage.ts";
+import type { Outage } from "../../../sim/client/outage.ts";
 import { at, type Duration, toSeconds } from "../../../sim/kernel/time.ts";
 import { validateOptions } from "../../../sim/parts/settings/options.ts";
 import { defineHistoryCheck, type HistoryCheck } from "../../contracts/property.ts";
@@ -6,8 +6,6 @@ import { checkOutage } from "./outage-at-most.ts";
 
 /** @public */
 export type { Outage };
-export { longestOutage };
-
 /**
  * Checks that no write outage lasts longer than `within`. The check starts
  * at `after`, the time of the fault.

@@ -1,7 +1,8 @@
 import test from "ava";
 import fc from "fast-check";
 import type { Operation } from "../../../sim/client/history.ts";
-import { classifyFreshness, indexFreshness } from "./freshness-by-value.ts";
+import { mayProduce } from "../possible-writes.ts";
+import { classifyRead, indexFreshness } from "./freshness-by-value.ts";
 
 const create = (kind: string, invoked: number, length: number, fields: object) =>
   ({ kind, key: "k", invoked, completed: invoked + length, outcome: "ok", ...fields }) as Operation;
@@ -31,7 +32,9 @@ test("the index classifies every read as a scan of all writes does", (t) => {
   const seen = new Set();
   fc.assert(
     fc.property(fc.array(writes), reads, (all, read) => {
-      const expected = classifyFreshness(read, all);
+      const expected = classifyRead(read, all, (value) =>
+        all.some((write) => mayProduce(write, value)),
+      );
       seen.add(expected);
       return indexFreshness(all)(read) === expected;
     }),

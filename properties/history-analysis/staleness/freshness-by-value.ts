@@ -20,15 +20,7 @@ import { splitTransactions } from "../single-item-operations.ts";
 
 type Freshness = "fresh" | "stale" | "unknown";
 
-/**
- * Classifies a read against the `writes` to its item. The result is "unknown" if writes overlapped
- * or several wrote the same value. A read that returned siblings (concurrent versions) is as fresh
- * as its freshest value.
- */
-export const classifyFreshness = (read: Operation, writes: readonly Operation[]): Freshness =>
-  classifyRead(read, writes, (value) => writes.some((write) => mayProduce(write, value)));
-
-/** Gives the results of `classifyFreshness` without scanning all of an item's writes for each read. */
+/** Classifies reads without scanning all of an item's writes for each one. */
 export function indexFreshness(operations: readonly Operation[]): (read: Operation) => Freshness {
   const writes = groupWritesByItem(splitTransactions(operations));
   const items = new Map<string, (read: Operation) => Freshness>();
@@ -72,7 +64,12 @@ function indexItem(writes: readonly Operation[]): (read: Operation) => Freshness
 
 type ValueTest = (value: Operation["result"]) => boolean;
 
-function classifyRead(
+/**
+ * Classifies a read against the `writes` to its item. The result is "unknown" if writes overlapped
+ * or several wrote the same value. A read that returned siblings (concurrent versions) is as fresh
+ * as its freshest value.
+ */
+export function classifyRead(
   read: Operation,
   writes: readonly Operation[],
   wasWritten: ValueTest,

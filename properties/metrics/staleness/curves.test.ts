@@ -1,9 +1,9 @@
 import test from "ava";
 import { readSample } from "../../checks/samples/read-sample.test-helper.ts";
-import { computeStalenessCurves } from "./curves.ts";
+import { computeStaleness } from "./curves.ts";
 
 const curvesOf = (text: string) =>
-  computeStalenessCurves(readSample(`# by hand\n${text}`).history.operations);
+  computeStaleness({ operations: readSample(`# by hand\n${text}`).history.operations }).curves;
 
 const writes = `
 client-1 put k=1 0..1 ok at 1

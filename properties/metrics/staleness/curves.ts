@@ -28,21 +28,13 @@ import { measureEventualReads, measureStaleShares } from "./staleness-metrics.ts
 import { createStalenessTally, type StalenessTally } from "./tally.ts";
 
 /**
- * Computes a staleness curve for each type of read. Returns none if there are only strong reads,
- * because the `linearizable` check covers those.
+ * Computes the staleness metrics and curves together, so that the writes are indexed only once.
  *
  * A curve gives the probability that a read returns a write that was acknowledged a given time
  * earlier. Each read is compared with one write from each earlier time interval. A simple share of
- * all reads would be near 100% whenever recently written items are rarely read.
- * @param operations the workload's operations, plus the deletes that the system made itself
+ * all reads would be near 100% whenever recently written items are rarely read. There is no curve if
+ * all reads are strong, because the `linearizable` check covers those.
  */
-export function computeStalenessCurves(
-  operations: readonly Operation[],
-): readonly StalenessCurve[] {
-  return computeStaleness({ operations }).curves;
-}
-
-/** Computes the staleness metrics and curves together, so that the writes are indexed only once. */
 export function computeStaleness(
   recorded: History,
   indexes: readonly IndexDefinition[] = [],

@@ -2,7 +2,7 @@ import test from "ava";
 import { acknowledgedWritesSurvive } from "../../../properties/checks/histories/acknowledged-writes-survive.ts";
 import { defineHistoryCheck } from "../../../properties/contracts/property.ts";
 import type { SystemUnderTest } from "../../../properties/contracts/system-checks.ts";
-import { findLostWrites } from "../../../properties/history-analysis/durability.ts";
+import { summarizeLostWrites } from "../../../properties/history-analysis/durability.ts";
 import { findFinalReads } from "../../../properties/history-analysis/final-values.ts";
 import type { History, Operation } from "../../../sim/client/history.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
@@ -69,9 +69,12 @@ for (const [name, load] of Object.entries(systems)) {
     )!;
     const [invoked, completed] = [stored.completed! + 1, stored.completed! + 2];
     const dropped = { ...stored, argument: -1, invoked, completed } as Operation;
-    t.deepEqual(findLostWrites({ ...history, operations: [...history.operations, dropped] }), [
-      dropped,
-    ]);
+    t.deepEqual(
+      summarizeLostWrites({ ...history, operations: [...history.operations, dropped] }).map(
+        ({ request }) => request,
+      ),
+      [dropped.request],
+    );
   });
 }
 
@@ -82,7 +85,7 @@ test("a write that a restart loses fails the check, although no final read cover
   );
   t.is(verdict, "broken");
   t.is(measures.lost?.value, 1);
-  t.deepEqual(findLostWrites({ operations: history.operations }), []);
+  t.deepEqual(summarizeLostWrites({ operations: history.operations }), []);
 });
 
 test("rows that expire by TTL are not lost", (t) => {
@@ -96,7 +99,7 @@ test("rows that expire by TTL are not lost", (t) => {
   });
   t.is(measures.lost?.value, 0);
   t.is(evidence!.writesReadBack, evidence!.writesAcknowledged);
-  t.not(findLostWrites({ operations: history.operations }).length, 0);
+  t.not(summarizeLostWrites({ operations: history.operations }).length, 0);
 });
 
 test("rows that a job changes or deletes are not lost [slow]", (t) => {

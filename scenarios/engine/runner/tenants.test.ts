@@ -6,12 +6,7 @@ import { unitsAgree } from "../../../properties/checks/histories/units-agree.ts"
 import type { Operation } from "../../../sim/client/history.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { handedOut, hotSpot, uniformKeys } from "../../../sim/client/workload/keys.ts";
-import {
-  handedOutSorts,
-  inSequence,
-  randomIds,
-  timeSortable,
-} from "../../../sim/client/workload/sort-keys.ts";
+import { inSequence, randomIds, timeSortable } from "../../../sim/client/workload/sort-keys.ts";
 import { type Load, openLoop } from "../../../sim/client/workload/workload.ts";
 import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
@@ -172,7 +167,7 @@ test("a counter allocates the IDs 1, 2, 3 and so on, and each is used for one wr
   for (const [about, name] of [
     [{ keys: handedOut() }, ({ item, key }: Operation) => item?.key ?? key],
     [
-      { sort: handedOutSorts({ counter: "ids" }), keys: uniformKeys({ keys: 1 }) },
+      { sort: { kind: "handed-out", counter: "ids" }, keys: uniformKeys({ keys: 1 }) },
       ({ item }: Operation) => `key-${item?.sort}`,
     ],
   ] as const) {

@@ -4,7 +4,8 @@ import { cassandraReplicasConverge } from "../../../properties/systems/cassandra
 import {
   computeQuorum,
   countOverlap,
-  doLevelsOverlap,
+  hasEnoughReplicas,
+  type ReplicaCounts,
 } from "../../../properties/systems/cassandra/rules/quorums.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { crash } from "../../../sim/faults/crash.ts";
@@ -13,6 +14,7 @@ import { packetLoss } from "../../../sim/faults/packet-loss.ts";
 import { reordering } from "../../../sim/faults/reordering.ts";
 import { wipe } from "../../../sim/faults/wipe.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
+import type { WriteLevel } from "../../../sim/systems/cassandra/levels.ts";
 import { readLevels, writeLevels } from "../../../sim/systems/cassandra/levels.ts";
 import {
   between,
@@ -24,6 +26,18 @@ import {
 } from "../../engine/fuzz/explicit-run.test-helper.ts";
 import { holds } from "../../engine/scenario.ts";
 import { cassandra } from "../cassandra.ts";
+
+/** Whether a read at level `reads` always overlaps a write at `writes`, in one data center. */
+function doLevelsOverlap(reads: WriteLevel, writes: WriteLevel, copies: number): boolean {
+  const countRequired = (level: WriteLevel): number => {
+    if (level === "ANY") return 0;
+    let count = 1;
+    const seen = (): ReplicaCounts => ({ level, copies, seen: new Map([["", count]]), local: "" });
+    while (count < copies && !hasEnoughReplicas(seen())) count += 1;
+    return count;
+  };
+  return countRequired(reads) + countRequired(writes) > copies;
+}
 
 const duplicates = duplication({ share: 0.3, ...between(0, 2_000) });
 const late = reordering({ share: 0.3, delay: ms(40), ...between(0, 2_000) });

@@ -2,7 +2,6 @@ import test from "ava";
 import { createStreams } from "../../kernel/random/random.ts";
 import { us } from "../../kernel/time.ts";
 import {
-  autoIncrement,
   chooseKey,
   chooseKeyName,
   firstKeyState,
@@ -16,6 +15,8 @@ import {
   uniformKeys,
   zipf,
 } from "./keys.ts";
+
+const autoIncrement = { kind: "auto-increment" } as const;
 
 function chosen(choice: NumberedKeys, count: number, client = 0, clients = 1): number[] {
   const stream = createStreams(5)(`keys.test/${client}`);

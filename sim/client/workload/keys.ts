@@ -127,8 +127,6 @@ export const latest = ({ keys, exponent }: Options<"latest">): NumberedKeys => (
   exponent: validateExponent(exponent),
 });
 
-export const autoIncrement: NumberedKeys = { kind: "auto-increment" };
-
 /** By default the counter is the item "next-id". */
 export const handedOut = ({
   counter = "next-id",

@@ -4,8 +4,8 @@ import type { LocalTime } from "../../kernel/time.ts";
 import type { Call } from "../call.ts";
 import { poisson } from "./arrivals.ts";
 import { createWorkloadKeyState } from "./choose-item.ts";
-import { autoIncrement, latest, uniformKeys, zipf } from "./keys.ts";
-import { nextCall } from "./next-call.ts";
+import { latest, uniformKeys, zipf } from "./keys.ts";
+import { nextCall } from "./next-call.test-helper.ts";
 import { drawnSorts, timeSortable } from "./sort-keys.ts";
 import { type DrawnWorkload, type Load, openLoop } from "./workload.ts";
 
@@ -123,7 +123,7 @@ test("drawn sort keys are shared by all requests, and scans have no key", (t) =>
 });
 
 test("auto-increment: puts advance the sequence, and reads stay behind it", (t) => {
-  const all = calls(workload({ writes: 0.5, keys: autoIncrement }), 200);
+  const all = calls(workload({ writes: 0.5, keys: { kind: "auto-increment" } }), 200);
   const puts = all.filter(({ kind }) => kind === "put").map(({ key }) => key);
   t.deepEqual(puts.slice(0, 3), ["key-1", "key-2", "key-3"]);
   t.is(new Set(puts).size, puts.length);

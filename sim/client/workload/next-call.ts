@@ -128,10 +128,6 @@ function addAttributeClauses(
   return { ...withCondition, sets: drawFor(sets) };
 }
 
-/** Like `nextRequest`, for workloads without batches or interactive transactions. */
-export const nextCall = (...args: Parameters<typeof nextRequest>): Call =>
-  nextRequest(...args) as Call;
-
 const writesStrings = (kind: MixKind): boolean =>
   kind === "put" || kind === "putIfAbsent" || kind === "conditionalPut" || kind === "addToSet";
 

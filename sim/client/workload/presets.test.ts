@@ -3,7 +3,7 @@ import { createStreams } from "../../kernel/random/random.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import { writeUnits } from "../../parts/items/capacity-units.ts";
 import { firstKeyState } from "./keys.ts";
-import { nextCall } from "./next-call.ts";
+import { nextCall } from "./next-call.test-helper.ts";
 import { preset, presets } from "./presets.ts";
 import type { DrawnWorkload } from "./workload.ts";
 

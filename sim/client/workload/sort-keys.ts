@@ -32,12 +32,6 @@ export const drawnSorts = ({ of }: { readonly of: number }): SortChoice => {
   throw new RangeError(`expected at least 1 sort key, got ${of}`);
 };
 
-/** By default the counter is the item "next-id". */
-export const handedOutSorts = ({ counter = "next-id" } = {}): SortChoice => ({
-  kind: "handed-out",
-  counter,
-});
-
 /** One client's state for generating sort keys. Plain data. */
 export interface SortState {
   /** For "sequence", the next number that belongs to this client. */

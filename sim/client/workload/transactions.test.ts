@@ -6,7 +6,7 @@ import { buildRequest } from "../request-builder.ts";
 import { poisson } from "./arrivals.ts";
 import { createWorkloadKeyState } from "./choose-item.ts";
 import { uniformKeys } from "./keys.ts";
-import { nextCall } from "./next-call.ts";
+import { nextCall } from "./next-call.test-helper.ts";
 import type { TransactionChoice } from "./transaction-choice.ts";
 import { openLoop } from "./workload.ts";
 

@@ -32,7 +32,7 @@ export const getTransferOptions = (
   return typeof writes === "object" ? writes : undefined;
 };
 
-/** Like `nextCall`, for transactions and transfers. */
+/** Like `nextRequest`, for transactions and transfers. */
 export function nextTransaction(
   workload: TransactionWorkload,
   keys: KeyState,

@@ -30,25 +30,6 @@ export function insert<Value>(map: BucketMap<Value>, key: string, value: Value):
   map.size += bucket.size - before;
 }
 
-export function remove<Value>(map: BucketMap<Value>, key: string): void {
-  if (map.buckets[getBucketIndex(key)]?.delete(key) === true) map.size -= 1;
-}
-
-/** Returns a new array of all entries, sorted by key in code unit order. */
-export function listSortedEntries<Value>(map: BucketMap<Value>): (readonly [string, Value])[] {
-  const all: (readonly [string, Value])[] = [];
-  for (const bucket of map.buckets) for (const entry of bucket) all.push(entry);
-  return all.sort(([left], [right]) => (left < right ? -1 : 1));
-}
-
-export function fromEntries<Value>(
-  entries: readonly (readonly [string, Value])[],
-): BucketMap<Value> {
-  const map = emptyBucketMap<Value>();
-  for (const [key, value] of entries) insert(map, key, value);
-  return map;
-}
-
 /** Hashes the key with FNV-1a. The choice of bucket is not visible outside this module. */
 function getBucketIndex(key: string): number {
   const hash = fnv1a(key);

@@ -2,7 +2,6 @@ import { fc, testProp } from "@fast-check/ava";
 import test from "ava";
 import { keyHash } from "./key-hash.ts";
 import {
-  areAdjacent,
   areDisjoint,
   computeHashSpaceFraction,
   contains,
@@ -14,6 +13,9 @@ import {
   splitAt,
   wholeRange,
 } from "./key-range.ts";
+
+/** Returns true if `right` starts where `left` ends. */
+const areAdjacent = (left: KeyRange, right: KeyRange): boolean => left.to === right.from;
 
 const count = fc.integer({ min: 1, max: 300 });
 
@@ -64,7 +66,6 @@ test("a range includes its lower bound and excludes its upper bound", (t) => {
   );
   t.true(isEmpty({ from: "d", to: "d" }));
   t.false(areDisjoint(range, { from: "c", to: undefined }));
-  t.false(areAdjacent({ from: "d", to: undefined }, range));
 });
 
 const broken: readonly (readonly [ranges: readonly KeyRange[], why: RegExp])[] = [

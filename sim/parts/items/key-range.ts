@@ -36,9 +36,6 @@ export function splitAt(range: KeyRange, key: string): readonly [left: KeyRange,
   ];
 }
 
-/** Returns true if `right` starts where `left` ends. */
-export const areAdjacent = (left: KeyRange, right: KeyRange): boolean => left.to === right.from;
-
 export const areDisjoint = (one: KeyRange, other: KeyRange): boolean =>
   isEmpty(one) || isEmpty(other) || endsBefore(one, other.from) || endsBefore(other, one.from);
 

@@ -10,7 +10,7 @@
  * before GSIs).
  */
 
-import { type Duration, toSeconds } from "../../kernel/time.ts";
+import type { Duration } from "../../kernel/time.ts";
 import type { Config } from "./settings.ts";
 
 export const countPartitionsPerServer = ({
@@ -25,11 +25,3 @@ export const computeListTime = (config: Config): Duration =>
 /** Returns the CPU time of one push, which is the same whether or not it contains changes. */
 export const computePushTime = ({ changesPerPush, cpuTimePerPartition }: Config): Duration =>
   (changesPerPush * cpuTimePerPartition) as Duration;
-
-/** Returns the fraction of the service's capacity that a healthy fleet uses. */
-export function computeSteadyStateLoad(config: Config, servers: number): number {
-  const { constantWork, pushInterval, renewalInterval, metadataCores } = config;
-  const work = constantWork ? computePushTime(config) : computeListTime(config);
-  const interval = constantWork ? pushInterval : renewalInterval;
-  return (servers * toSeconds(work)) / (toSeconds(interval) * metadataCores);
-}

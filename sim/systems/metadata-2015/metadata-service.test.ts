@@ -1,10 +1,19 @@
 import test from "ava";
 import { networkPartition } from "../../faults/cut.ts";
-import { ms, seconds } from "../../kernel/time.ts";
-import { computeListTime, computePushTime, computeSteadyStateLoad } from "./costs.ts";
+import { ms, seconds, toSeconds } from "../../kernel/time.ts";
+import { computeListTime, computePushTime } from "./costs.ts";
 import { countMark, runFleet, statesOf } from "./fleet.test-helper.ts";
 import { metadataService } from "./metadata-service.ts";
+import type { Config } from "./settings.ts";
 import { configure } from "./settings.ts";
+
+/** Returns the fraction of the service's capacity that a healthy fleet uses. */
+function computeSteadyStateLoad(config: Config, servers: number): number {
+  const { constantWork, pushInterval, renewalInterval, metadataCores } = config;
+  const work = constantWork ? computePushTime(config) : computeListTime(config);
+  const interval = constantWork ? pushInterval : renewalInterval;
+  return (servers * toSeconds(work)) / (toSeconds(interval) * metadataCores);
+}
 
 const apart = (from: number, until: number) =>
   networkPartition({ groups: [["metadata"], ["a"]], from: seconds(from), until: seconds(until) });

@@ -1,6 +1,5 @@
 import test from "ava";
 import {
-  computeFirstTimeoutProbability,
   computeMeanElectionTime,
   computeMeanFirstTimeout,
   computeMeanTerms,
@@ -53,8 +52,7 @@ test("split vote rates match an independent implementation", (t) => {
   }
 });
 
-test("the first of four timers fires in the first quarter of the range in 68% of elections", (t) => {
-  t.is(computeFirstTimeoutProbability(0.25, 4).toFixed(2), "0.68");
+test("the first of four timers fires after a fifth of the range on average", (t) => {
   t.is(computeMeanFirstTimeout(4), 1 / 5);
 });
 

@@ -12,13 +12,6 @@ interface ElectionModel {
   readonly latency: number;
 }
 
-/**
- * Returns the probability that the first of `running` timers fires within `time` of the minimum
- * timeout.
- */
-export const computeFirstTimeoutProbability = (time: number, running: number): number =>
-  1 - power(1 - time, running);
-
 /** Returns the mean time by which the first timer exceeds the minimum timeout. */
 export const computeMeanFirstTimeout = (running: number): number => 1 / (running + 1);
 

@@ -46,18 +46,6 @@ export function hasEnoughReplicas({ level, copies, factors, seen, local }: Repli
   }
 }
 
-/** Whether a read at level `reads` always overlaps a write at `writes`, in one data center. */
-export function doLevelsOverlap(reads: WriteLevel, writes: WriteLevel, copies: number): boolean {
-  const countRequired = (level: WriteLevel): number => {
-    if (level === "ANY") return 0;
-    let count = 1;
-    const seen = (): ReplicaCounts => ({ level, copies, seen: new Map([["", count]]), local: "" });
-    while (count < copies && !hasEnoughReplicas(seen())) count += 1;
-    return count;
-  };
-  return countRequired(reads) + countRequired(writes) > copies;
-}
-
 /** The replicas that respond at one consistency level, in the worst case. */
 export interface Quorum {
   readonly total: number;

@@ -1,6 +1,6 @@
 import test from "ava";
 import { poisson } from "../../../../sim/client/workload/arrivals.ts";
-import { autoIncrement, latest, uniformKeys } from "../../../../sim/client/workload/keys.ts";
+import { latest, uniformKeys } from "../../../../sim/client/workload/keys.ts";
 import { drawnSorts, timeSortable } from "../../../../sim/client/workload/sort-keys.ts";
 import { type Load, openLoop } from "../../../../sim/client/workload/workload.ts";
 import { listFinalReadKeys } from "./final-read-keys.ts";
@@ -29,5 +29,5 @@ test("the final reads cover sort keys that are known in advance, in the right ta
 
 test("keys generated during the run are left to the clients that generated them", (t) => {
   t.deepEqual(listFinalReadKeys(load({ sort: timeSortable })), []);
-  t.deepEqual(listFinalReadKeys(load({ keys: autoIncrement })), []);
+  t.deepEqual(listFinalReadKeys(load({ keys: { kind: "auto-increment" } })), []);
 });

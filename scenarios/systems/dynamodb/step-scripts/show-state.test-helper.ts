@@ -1,6 +1,6 @@
 /** Read-only step-script commands: `state` and `leases`. */
 
-import { listSortedEntries } from "../../../../sim/parts/collections/bucket-map.ts";
+import { listSortedEntries } from "../../../../sim/parts/collections/ordered-map.ts";
 import { type Ballot, formatBallot, noBallot } from "../../../../sim/parts/replication/ballot.ts";
 import { recordsBetween } from "../../../../sim/parts/replication/replicated-log.ts";
 import type { LogRecord } from "../../../../sim/systems/dynamodb/messages/records.ts";

@@ -1,6 +1,9 @@
 import { fc, testProp } from "@fast-check/ava";
 import test from "ava";
-import { adaptiveShares, countPartitionsNeeded, staticShares } from "./adaptive-share.ts";
+import { adaptiveShares, countPartitionsNeeded, equalShare } from "./adaptive-share.ts";
+
+const staticShares = (total: number, count: number) =>
+  Array.from({ length: count }, () => equalShare(total, count));
 
 const sum = (values: readonly number[]) => values.reduce((all, value) => all + value, 0);
 const repeated = (value: number, count: number) => Array.from({ length: count }, () => value);
@@ -18,9 +21,8 @@ test("the paper's example: 3,200 as 4 x 800, raised to 3,600 and 6,000, then low
   t.deepEqual(staticShares(5_000, lowered), repeated(625, 8));
 });
 
-test("a table has at least one partition, and dividing among zero partitions is rejected", (t) => {
+test("a table has at least one partition", (t) => {
   t.is(countPartitionsNeeded(0, 1_000), 1);
-  t.throws(() => staticShares(100, 0), { message: /expected 1 or more partitions, got 0/ });
 });
 
 /** Returns each partition's consumed and throttled rates for the given `demands`. */

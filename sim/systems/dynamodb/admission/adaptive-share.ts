@@ -35,12 +35,6 @@ export interface ControllerSettings {
   readonly limit: number;
 }
 
-/** Divides `total` into `count` equal shares. */
-export function staticShares(total: number, count: number): number[] {
-  assert(Number.isInteger(count) && count > 0, `expected 1 or more partitions, got ${count}`);
-  return Array.from({ length: count }, () => equalShare(total, count));
-}
-
 /**
  * Returns the number of partitions needed to serve `total` when each can serve `limit`. A new table
  * gets the minimum. An existing table doubles its `currentCount` until it suffices: 4 partitions of

@@ -3,7 +3,6 @@ import test from "ava";
 import { enableMapSet, Immer } from "immer";
 import type { PartitionEntry } from "./partition-entry.ts";
 import {
-  coversAll,
   describeCoverageGap,
   emptyPartitionMap,
   findPartitionEntry,
@@ -12,6 +11,10 @@ import {
   withEntries,
   withTable,
 } from "./partition-map.ts";
+
+/** True if every key of the table is in exactly one entry. */
+const coversAll = (map: PartitionMap, table: string): boolean =>
+  describeCoverageGap(map, table) === undefined;
 
 const entryOf = (
   id: string,

@@ -79,10 +79,6 @@ function findFloorEntry(chunks: readonly EntryChunk[], key: string): PartitionEn
 export const listTableEntries = (map: PartitionMap, table: string): PartitionEntry[] =>
   (map.tables.get(table) ?? []).flatMap(({ entries }) => entries);
 
-/** True if every key of the table is in exactly one entry. */
-export const coversAll = (map: PartitionMap, table: string): boolean =>
-  describeCoverageGap(map, table) === undefined;
-
 /**
  * Describes the first gap or overlap in the table's entries. Returns undefined if there is none.
  */

@@ -1,6 +1,6 @@
 /**
  * Converts the names in the files of releases up to 0.9.0. Settings are left as they were typed,
- * because an old name depends on the system. They are translated like those of `--set`.
+ * because an old name depends on the system. `loadStoredScenario` translates them.
  */
 
 import { toStandardCheck } from "../../properties/results/check-aliases.ts";

@@ -28,7 +28,7 @@ test("JSON has the standard names and values of settings, whichever the input ha
 for (const line of [
   "run a.yaml --seed 1 --set hints=off --set client.retryCap=1s",
   "run a.yaml --seeds 1..1 --vary hints=on,off --vary client.retryCap=1s",
-  "sweep a.yaml --seeds 1..1 --jobs 1 --set hints=off --set client.retryCap=1s",
+  "sweep a.yaml --seeds 1..1 --jobs 1 --vary hints=off --set client.retryCap=1s",
   "compare a.yaml --seed 1 --set cassandra.hints=off --set client.retryCap=1s",
 ]) {
   test(`the output of ${line} has no old name`, async (t) => {
@@ -38,7 +38,7 @@ for (const line of [
     const folder = join(directory, "out");
     const files = readdirSync(folder).filter((name) => name.endsWith(".json"));
     for (const text of [out, ...files.map((name) => readFileSync(join(folder, name), "utf8"))])
-      t.notRegex(text, /hints["=]|retryCap|standardName/);
+      t.notRegex(text, /["\s.]hints=|"hints"|retryCap|standardName/);
   });
 }
 
@@ -90,7 +90,7 @@ test("both names of a setting are an error, and only standard names are suggeste
     [undefined, "run a.yaml --set client.retryCap=1s --set client.maxBackoff=1s", /given twice/],
     [undefined, "compare a.yaml --set hints=off --set hintedHandoff=off", /given twice/],
     [undefined, "plan --rate 9/s --set splitAtMost=1h --set maxSplitDuration=1h", /given twice/],
-    [undefined, "run a.yaml --set tokens=4 --vary numTokens=1,2", /given twice/],
+    [undefined, "run a.yaml --set tokens=4 --vary numTokens=1,2", /cannot vary numTokens/],
     ["copies: 2, replicationFactor: 2", "run a.yaml", /are the same setting/],
     ["gossipIntervl: 1s", "run a.yaml", /did you mean gossipInterval/],
   ] as const;

@@ -43,11 +43,14 @@ export function parseChanges(texts: readonly string[] = []): Changes {
   return Object.fromEntries(changes);
 }
 
-/** Like `parseChanges`, but translates the old names of the scenarios' settings. */
+/** Translates the old names of the scenarios' settings. */
+export const resolveChanges = (changes: Changes, ...scenarios: readonly Scenario[]): Changes =>
+  withRangeErrorsAsUsage(() => resolveSettingNames(changes, ...scenarios));
+
 export const readChanges = (
   texts: readonly string[] | undefined,
   ...scenarios: readonly Scenario[]
-): Changes => withRangeErrorsAsUsage(() => resolveSettingNames(parseChanges(texts), ...scenarios));
+): Changes => resolveChanges(parseChanges(texts), ...scenarios);
 
 /** For the commands about a DynamoDB table, which need no scenario. */
 export const resolveTableChanges = (changes: Changes, { file }: Partial<Scenario> = {}): Changes =>

@@ -8,7 +8,7 @@ const short = "--seed 1 --no-report --json";
 
 test("a file's PostgreSQL and MySQL cases have one name, whichever the file has", async (t) => {
   const { type, directory } = createTestCli(t);
-  const mysql = { system: "relational:on", settings: { engine: "mysql" } };
+  const mysql = { system: "relational:off", settings: { engine: "mysql" } };
   const file = {
     systems: ["relational:on", "postgresql:local", "relational", mysql],
     headline: ["relational:on"],
@@ -23,7 +23,7 @@ test("a file's PostgreSQL and MySQL cases have one name, whichever the file has"
       ["postgres, on", "postgres"],
       ["postgres, local", "postgres"],
       ["postgres", "postgres"],
-      ["mysql, on", "mysql"],
+      ["mysql, off", "mysql"],
     ],
   );
   t.notRegex(out, /relational(?!-)/);

@@ -157,10 +157,10 @@ async function readAdviceRequest(
     };
     return { scenario, parameters, input, notes: [] };
   }
-  const parameters = parseRunFile(run.text, displayPath(io, run.file)).run;
+  const recorded = parseRunFile(run.text, displayPath(io, run.file)).run;
   const sources = { file: run.file, flags: {}, followsPaths: !run.isReport };
-  const scenario = await rejectUnrepeatable(parameters, () =>
-    loadStoredScenario(io, parameters, sources),
+  const { scenario, stored: parameters } = await rejectUnrepeatable(recorded, () =>
+    loadStoredScenario(io, recorded, sources),
   );
   const { workload } = parameters;
   const hasOverridingFlags =

@@ -19,7 +19,7 @@ import { explainUnrepeatable, loadStoredScenario } from "./stored-version.ts";
 export interface ShrunkRerun {
   readonly outcome: ScenarioReplay;
   /** Absent if another version wrote the file, and this version cannot run it. */
-  readonly scenario?: Scenario;
+  readonly loaded?: { readonly scenario: Scenario; readonly stored: ScenarioFile };
 }
 
 /** @throws UsageError if this version wrote the file, and an edit has made it invalid */
@@ -29,18 +29,19 @@ export async function rerunShrunk(
   sources: RunSources,
 ): Promise<ShrunkRerun> {
   try {
-    const scenario = await loadStoredScenario(io, shrunk, sources);
-    return { scenario, outcome: replayScenario(scenario, shrunk) };
+    const loaded = await loadStoredScenario(io, shrunk, sources);
+    return { loaded, outcome: replayScenario(loaded.scenario, loaded.stored) };
   } catch (error) {
     return { outcome: describeUnrepeatedScenario(shrunk, explainUnrepeatable(shrunk, error)) };
   }
 }
 
 /** The stored timeline is all that is left of a failure that only another version reproduces. */
-export function formatTimeline(shrunk: ScenarioFile, { outcome, scenario }: ShrunkRerun): string {
-  if (scenario === undefined || (isOtherVersion(shrunk) && !outcome.reproduced))
+export function formatTimeline(shrunk: ScenarioFile, { outcome, loaded }: ShrunkRerun): string {
+  if (loaded === undefined || (isOtherVersion(shrunk) && !outcome.reproduced))
     return `The file records this failure.\n${formatShrunkScenario(shrunk)}`;
-  return formatShrunkScenario({ ...shrunk, timeline: describeFileTimeline(scenario, shrunk) });
+  const { scenario, stored } = loaded;
+  return formatShrunkScenario({ ...stored, timeline: describeFileTimeline(scenario, stored) });
 }
 
 export function formatOutcomeLine({ reproduced, now, sentence }: ScenarioReplay, paint: Paint) {

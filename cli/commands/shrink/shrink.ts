@@ -38,7 +38,7 @@ import { listCaseNames } from "../export/content.ts";
 import { locateScenario } from "../replay/run-sources.ts";
 import { readStoredArgument, scenarioOption } from "../replay/stored-argument.ts";
 import {
-  noteOtherVersion,
+  loadStoredScenario,
   rejectUnrepeatable,
   withVersionAdvice,
 } from "../replay/stored-version.ts";
@@ -135,8 +135,13 @@ async function readTask(io: Io, name: string, flags: Flags, command: Command): P
   const { run } = stored;
   if (run.workload !== undefined)
     throw new UsageError(`cannot shrink ${name}: shrink does not support a run with --workload`);
-  noteOtherVersion(io, run);
-  return { ...locateScenario(io, run, stored), seed: run.seed, sharedOptions: run, origin: run };
+  const loaded = await rejectUnrepeatable(run, () => loadStoredScenario(io, run, stored));
+  return {
+    ...locateScenario(io, run, stored),
+    seed: run.seed,
+    sharedOptions: loaded.stored,
+    origin: run,
+  };
 }
 
 async function shrinkRun(

@@ -15,11 +15,29 @@ const forbid = (name, [from, ...fromExceptions], [to, ...toExceptions], comment)
 
 const anyOf = (names) => `(${names.join("|")})`;
 
+/** The order of layers and folders does not apply to imports of this folder, which has its own rules. */
+const migrations = "^cli/migrations/";
+
+/** The files that read stored data. No code after them knows of earlier releases. */
+const storedDataReaders = [
+  "api/stored-results.ts",
+  "cli/commands/merge/merge.ts",
+  "cli/commands/serve/serve.ts",
+  "cli/commands/shrink/read-scenario-file.ts",
+  "cli/commands/site/playground/lab-request.ts",
+  "cli/commands/sweep/journal.ts",
+  "cli/commands/sweep/results-file.ts",
+  "cli/run-store/existing-files.ts",
+  "cli/run-store/run-file.ts",
+  "cli/run-store/stored-cases.ts",
+  "reports/browser/report.ts",
+].map((file) => `^${file.replaceAll(".", "\\.")}$`);
+
 const layerRules = Object.keys(importOrder).map((layer, index, layers) =>
   forbid(
     "layer-order",
     [`^${layer}/`],
-    [sources, `^${anyOf(layers.slice(0, index + 1))}/`],
+    [sources, `^${anyOf(layers.slice(0, index + 1))}/`, migrations],
     "A layer may import only the layers before it in scripts/import-order.cjs.",
   ),
 );
@@ -31,7 +49,7 @@ const folderRules = Object.entries(importOrder).flatMap(([layer, contents]) => {
       forbid(
         "folder-order",
         [`^${layer}/${folder}/`],
-        [`^${layer}/`, `^${layer}/${anyOf(folders.slice(0, index + 1))}/`],
+        [`^${layer}/`, `^${layer}/${anyOf(folders.slice(0, index + 1))}/`, migrations],
         "A folder may import only those before it in scripts/import-order.cjs. Move the code.",
       ),
     ),
@@ -48,6 +66,18 @@ module.exports = {
   forbidden: [
     ...layerRules,
     ...folderRules,
+    forbid(
+      "stored-data-is-converted-on-entry",
+      [sources, migrations, ...storedDataReaders],
+      [migrations],
+      "Convert stored data where it is read. If this file reads it, add it to storedDataReaders.",
+    ),
+    forbid(
+      "pages-convert-only-links",
+      ["^reports/"],
+      [migrations, "^cli/migrations/report-links\\.ts$"],
+      "Convert the data before it reaches the page.",
+    ),
     forbid(
       "parts-are-pure",
       ["^sim/parts/", "^sim/parts/consensus/"],

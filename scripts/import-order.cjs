@@ -90,10 +90,10 @@ module.exports = {
     files: "reads text in any encoding, and writes files atomically",
     tables: "opens a user's table definition, and masks its secrets",
     catalog: "finds a scenario by name, or loads the user's file",
-    migrations: "converts the files that earlier releases stored",
     "run-store": "the files of a stored run",
     options: "the flags that commands share",
     parallel: "worker threads",
     commands: "one folder per command",
+    migrations: "converts stored data on entry; only the files that read it may import this folder",
   },
 };

@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { dirname, join, posix } from "node:path";
 import { fileURLToPath } from "node:url";
 import test from "ava";
 import { root } from "./paths.js";
@@ -37,7 +37,7 @@ test("the picture in docs/architecture.md shows the import rules [golden]", (t) 
   t.is(readFileSync(page, "utf8"), expected, "run `npm run golden`");
 });
 
-test("the import check fails on a cycle between any two folders of a layer [check]", (t) => {
+test("the import check fails on a cycle between two folders, and on an unlisted import of a migration [check]", (t) => {
   const project = mkdtempSync(join(tmpdir(), "quorate-imports-"));
   t.teardown(() => rmSync(project, { recursive: true }));
   const write = (path: string, text: string) => {
@@ -61,6 +61,23 @@ test("the import check fails on a cycle between any two folders of a layer [chec
   write("api/type.ts", "export type T = string;");
   write("cli/commands/test/user.ts", 'import type { T } from "../../../api/type.ts";');
   write("cli/test/user.ts", 'import type { T } from "../../api/type.ts";');
+  const migrationImports = [
+    ["cli/commands/serve/serve.ts", "type.ts", true],
+    ["api/stored-results.ts", "type.ts", true],
+    ["reports/browser/report.ts", "report-links.ts", true],
+    ["reports/browser/report.ts", "type.ts", false],
+    ["reports/browser/playground.ts", "report-links.ts", false],
+    ["cli/commands/serve/other.ts", "type.ts", false],
+    ["api/index.ts", "type.ts", false],
+    ["properties/outcome/outcome.ts", "type.ts", false],
+  ] as const;
+  write("cli/migrations/report-links.ts", "export type T = string;");
+  for (const [file] of migrationImports) {
+    const lines = migrationImports
+      .filter(([other]) => other === file)
+      .map(([, to]) => `import "${posix.relative(dirname(file), `cli/migrations/${to}`)}";`);
+    write(file, lines.join("\n"));
+  }
   const { status, stdout } = spawnSync(
     process.execPath,
     [
@@ -79,4 +96,6 @@ test("the import check fails on a cycle between any two folders of a layer [chec
   t.false(isRejected("cli/commands", "cli/options"));
   t.true(isRejected("cli/commands/test", "api"));
   t.false(isRejected("cli/test", "api"));
+  for (const [file, to, isAllowed] of migrationImports)
+    t.is(!stdout.includes(`${file} → cli/migrations/${to}`), isAllowed, `${file} imports ${to}`);
 });

@@ -98,6 +98,7 @@ export type { RunControl } from "../../properties/results/run-control.ts";
 export type {
   CaseRecording,
   FaultBand,
+  FaultInterval,
   Headings,
   IdenticalRun,
   LimitResult,

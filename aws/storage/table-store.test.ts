@@ -199,7 +199,7 @@ test("TTL deletes a loaded item, and the deletion is saved [slow]", async (t) =>
 
 test("writes are saved while partitions split [slow]", async (t) => {
   const { folder } = await openOrders(t);
-  const store = await openTableStore(folder, 0);
+  const store = openTableStore(folder);
   const account = createAccount();
   const quickSplits = {
     splitSizeThreshold: 10_000,

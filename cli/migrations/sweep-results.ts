@@ -1,12 +1,12 @@
 /** Converts the `results.jsonl` of earlier releases. */
 
-import { toStandardMetric } from "../../properties/results/metric-aliases.ts";
-import type { CaseSample, SeedEvidence } from "../../properties/results/study-result.ts";
+import type { CaseSample } from "../../properties/results/study-result.ts";
 import type { SweepPlan } from "../commands/sweep/plan.ts";
 import { type CaseProperty, compactLine, type SeedLine } from "../commands/sweep/seed-line.ts";
 import { toStandardCase } from "./case-names.ts";
 import { upgradeCellRun } from "./matrix-runs.ts";
 import type { Versioned } from "./releases.ts";
+import { renameCheck, renameEvidence, renameUnchecked } from "./results/names.ts";
 import { hasOldNames, migrateCheckName, migrateScenarioName } from "./stored-names.ts";
 
 interface StoredResults<Head> {
@@ -28,7 +28,7 @@ export function migrateSweepResults<Head extends SweepPlan & Versioned>(
 export function migrateSweepHeader<Head extends SweepPlan & Versioned>(head: Head): Head {
   if (!hasOldNames(head)) return head;
   const { scenarios, matrix } = head;
-  const unchecked = matrix?.unchecked && migrateUnchecked(scenarios[0] ?? "", matrix.unchecked);
+  const unchecked = matrix?.unchecked && renameUnchecked(scenarios[0] ?? "")(matrix.unchecked);
   return {
     ...head,
     scenarios: scenarios.map((name) => migrateScenarioName(head, name)),
@@ -46,7 +46,7 @@ function migrateLine(head: SweepPlan & Versioned, line: SeedLine): SeedLine {
     }));
   const cases = campaign?.cases.map(({ name, properties }) => ({
     name: toStandardCase(scenario, name),
-    properties: renameChecks(scenario, properties),
+    properties: properties.map(renameCheck(scenario)),
   }));
   const cell = variant && head.matrix?.cells[variant.index];
   const { verdict, reason } = cell ? upgradeCellRun({ ...line, cell }) : line;
@@ -60,34 +60,9 @@ function migrateLine(head: SweepPlan & Versioned, line: SeedLine): SeedLine {
     shown: migrateChecks(line.shown),
     idle: migrateChecks(line.idle),
     ...(sometimes && { sometimes: migrateChecks(sometimes) }),
-    ...(evidence && { evidence: migrateEvidence(scenario, evidence) }),
+    ...(evidence && { evidence: renameEvidence(scenario)(evidence) }),
     ...(samples && { samples: samples.map((each) => migrateSample(scenario, each)) }),
     ...(cases && { campaign: { ...campaign, cases } }),
-  };
-}
-
-const renameChecks = <Check extends { readonly name: string }>(
-  scenario: string,
-  checks: readonly Check[],
-): readonly Check[] =>
-  checks.map((each) => ({ ...each, name: migrateCheckName(scenario, each.name) }));
-
-const migrateUnchecked = (scenario: string, unchecked: NonNullable<SeedEvidence["unchecked"]>) =>
-  renameChecks(scenario, unchecked).map(({ steadyState, ...each }) => ({
-    ...each,
-    ...(steadyState && {
-      steadyState: { ...steadyState, metric: toStandardMetric(steadyState.metric) },
-    }),
-  }));
-
-function migrateEvidence(scenario: string, evidence: SeedEvidence): SeedEvidence {
-  const { checks, skipped, unchecked, caveats } = evidence;
-  return {
-    ...evidence,
-    checks: checks.map((name) => migrateCheckName(scenario, name)),
-    skipped: renameChecks(scenario, skipped),
-    ...(unchecked && { unchecked: migrateUnchecked(scenario, unchecked) }),
-    ...(caveats && { caveats: renameChecks(scenario, caveats) }),
   };
 }
 

@@ -110,22 +110,11 @@ function summarizeSide(history: History, side: Side, gaps: readonly Gaps[]): Sid
       ...(unsupported > 0 && { unsupported }),
     };
   };
-  const ends = partitions.map(({ from, until }) => ({ from: until - (until - from) / 4, until }));
-  const finalShares = [reads, writes].flatMap((all) => {
-    const admitted = all.filter(
-      ({ last }) =>
-        !["throttled", "aborted"].includes(classifyFailure(last)?.cause ?? "") &&
-        !isUnsupported(last),
-    );
-    const { sent, served } = selectDuringPartitions(admitted, { partitions: ends }, shortestOutage);
-    return sent > 0 ? served.length / sent : [];
-  });
   return {
     position,
     places: locateSide(history, side),
     reads: count(read, false),
     writes: count(written, true),
-    ...(finalShares.length > 0 && { finalShare: Math.min(...finalShares) }),
     ...(servedAfterHeal > 0 && { servedAfterHeal }),
     ...(throttledWrites > 0 && { throttledWrites }),
     ...(rolledBack > 0 && { rolledBack }),

@@ -3,7 +3,6 @@
 import { joinAlternatives } from "../../sim/parts/text/alternatives.ts";
 import type { CheckedReads } from "../history-analysis/staleness/stale-reads.ts";
 import type { StalenessFacts } from "../results/case-facts.ts";
-import type { Measures } from "../results/measure.ts";
 
 export const staleCauses = {
   replica: "served by a replica that did not have the write yet",
@@ -38,15 +37,4 @@ export function summarizeStaleness(
     ...(includesStrong && { includesStrong }),
     ...(cause && { cause }),
   };
-}
-
-/** For a stored result that has only metrics. */
-export function estimateStaleness({
-  staleReads,
-  staleEventualReadShare,
-}: Measures): StalenessFacts | undefined {
-  if (staleEventualReadShare === undefined)
-    return staleReads && { share: staleReads.value, reads: "all" };
-  const share = staleEventualReadShare.value;
-  return { share, reads: "eventual", ...(share > 0 && { cause: staleCauses.replica }) };
 }

@@ -3,7 +3,6 @@
 import { countOf } from "../../sim/parts/text/number-text.ts";
 import { expectsFailure, getCheckLabel } from "../results/lead.ts";
 import type { CaseResult, PropertyResult, RunResult } from "../results/run-result.ts";
-import { addStoredDescription } from "./stored-checks.ts";
 
 export type CheckedCase = Pick<CaseResult, "properties"> & Partial<Pick<CaseResult, "settings">>;
 
@@ -27,7 +26,6 @@ export function isControlRun({ cases }: Pick<RunResult, "cases">, result: CaseRe
 export const listViolatedChecks = ({ properties }: CheckedCase): readonly PropertyResult[] =>
   properties
     .filter((check) => check.verdict === "broken" && !isPrediction(check))
-    .map(addStoredDescription)
     .sort((one, other) => rankViolation(one) - rankViolation(other));
 
 /** What clients observed says more than the internal state that caused it. */

@@ -17,7 +17,7 @@ export const nameLagSubject = ({ kind, name = "" }: LagFacts): string =>
   ({ index: "GSI ", region: "the replica in ", stream: "the stream" })[kind] + name;
 
 export function toCellImpact(result: CaseResult, cell: PlannedCell): CellImpact {
-  const facts = result.facts!;
+  const facts = result.facts;
   const { zones = [], writes, lags = [], leadership, busiestResource: busiest } = facts;
   // A replica that is down or cut off falls behind as a matter of course.
   const areRunning = cell.parts.every(({ kind }) => kind === "slow-disk" || kind === "link");

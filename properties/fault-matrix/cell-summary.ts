@@ -47,7 +47,7 @@ export function summarizeImpact(
     const own = inState("no-effect", "recovers", "slow").filter((each) => each[field]);
     return describe(own, format(lengthText(findMax(own, field))));
   };
-  // Release 0.5.0 stored only the impact.
+  // Without facts, the impact still shows when the clients recovered.
   const interruptions = facts
     ? listInterruptions(facts, clients)
     : [

@@ -42,7 +42,7 @@ export interface MatrixPlan {
   readonly failureRates?: FailureRates | undefined;
   /** The user's expectations that the cells lack. */
   readonly unchecked?: readonly UncheckedExpectation[];
-  /** The setup line, and the terminal's shorter form of `notes`. Absent in results up to version 0.7.0. */
+  /** The setup line, and the terminal's shorter form of `notes`. */
   readonly brief?: { readonly setup: string; readonly notes: readonly string[] };
   /** What was assumed and what was not tried, as sentences. */
   readonly notes: readonly string[];
@@ -112,7 +112,7 @@ export interface CellRun {
   readonly reason?: string | undefined;
   readonly impact?: CellImpact | undefined;
   readonly fingerprint?: string | undefined;
-  /** This and the following fields are absent in the results of 0.5.0. No cause is tested by a rerun. */
+  /** No cause is tested by a rerun. */
   readonly facts?: CaseFacts | undefined;
   /** The label and the tone of the run's outcome. */
   readonly label?: string | undefined;
@@ -157,7 +157,7 @@ export interface YearlyDowntime {
 }
 
 export interface FaultMatrix {
-  /** The setup line. Absent in results up to version 0.7.0. */
+  /** The setup line. */
   readonly setup?: string;
   readonly verdict: Verdict;
   readonly sentence: string;

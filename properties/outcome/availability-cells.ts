@@ -4,7 +4,6 @@ import { getLength } from "../../sim/client/outage.ts";
 import { minOutage } from "../../sim/client/outage-attempts.ts";
 import { countText, lengthText, shareText } from "../../sim/parts/text/number-text.ts";
 import { describePlaces } from "../facts/place-names.ts";
-import { getCaseFacts } from "../facts/stored-facts.ts";
 import { overlaps } from "../history-analysis/periods.ts";
 import { type Bounds, formatBounds } from "../metrics/bounds.ts";
 import type { CaseFacts } from "../results/case-facts.ts";
@@ -47,7 +46,7 @@ export const findLongestOutage = ({ outage, localOutage, minorityOutage }: CaseF
 
 /** Unlike the metric `longestOutage`, it includes a minority side. */
 export function describeOutageCell(result: MeasuredCase): ScorecardCell | undefined {
-  const facts = getCaseFacts(result);
+  const { facts } = result;
   const { writes, endsInOutage, possibleOutage = 0, minorityOutage } = facts;
   const longest = findLongestOutage(facts);
   if (longest === undefined) {
@@ -75,7 +74,7 @@ function describeNoOutage(upper: number): ScorecardCell {
 
 export const outageColumn: Column = { heading: "Write outage", describe: describeOutageCell };
 
-const listSides = (result: MeasuredCase) => getCaseFacts(result).sides ?? [];
+const listSides = (result: MeasuredCase) => result.facts.sides ?? [];
 
 const hasMajority = (result: MeasuredCase): boolean =>
   listSides(result).some(({ position }) => position === "majority");
@@ -132,7 +131,7 @@ function describeSideOutage(sides: readonly SideFacts[]): ScorecardCell | undefi
 
 /** True if the columns of the sides show the case's longest outage. */
 function isCoveredBySides(result: MeasuredCase): boolean {
-  const [sides, longest] = [listSides(result), findLongestOutage(getCaseFacts(result))];
+  const [sides, longest] = [listSides(result), findLongestOutage(result.facts)];
   return (
     sides.length > 0 &&
     (!longest || sides.some(({ outage }) => outage && overlaps(outage, longest)))

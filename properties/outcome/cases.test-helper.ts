@@ -153,6 +153,8 @@ export const fault = (name: string, from: number, about = "a"): FaultBand => ({
   name,
   about,
   summary: `a ${name} hit ${about}`,
+  label: name,
+  family: "other",
   ...span(from, from + 1),
 });
 

@@ -15,8 +15,8 @@ export const staleNouns = {
 
 /** Adds the time, and then the target, if another fault would have the same name. */
 function nameFault(index: number, faults: readonly FaultBand[]): string {
-  const { name, label = name, from, about } = faults[index]!;
-  const others = faults.filter((each, at) => at !== index && (each.label ?? each.name) === label);
+  const { label, from, about } = faults[index]!;
+  const others = faults.filter((each, at) => at !== index && each.label === label);
   if (others.length === 0) return `the ${label}`;
   return `the ${label}${others.some((each) => each.from === from) ? ` of ${about}` : ""} at ${lengthText(from)}`;
 }

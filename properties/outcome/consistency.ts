@@ -248,7 +248,7 @@ function listStaleReads(
           : undefined,
       ),
     );
-  // Results from earlier releases have only curves, which cover too few reads to quote a share.
+  // Without counts, only the curves show stale reads. They cover too few reads to quote a share.
   const hasCounts = queries.length > 0 || result.measures.staleReads !== undefined;
   // `behind[0]` is the number of returned items that were current.
   const fromCurves = (hasCounts ? [] : (result.staleness ?? []))
@@ -303,7 +303,7 @@ function listCoverageGaps(result: MeasuredCase, facts: CaseFacts): readonly stri
   const hasUncheckedTransactions =
     (metrics.transactionsPerSecond ?? metrics.rowsDeletedByJobs) !== undefined &&
     !hasPassed(result, "transactions-serializable");
-  // Results from earlier releases have no lag facts, so the lag is stated here instead.
+  // Without lag facts, nothing else states the lag.
   const lag = describeLag(result);
   const indexGap = facts.lags === undefined ? lag : "except for GSIs";
   return [

@@ -81,7 +81,7 @@ function listCaveats(result: CaseResult): readonly CheckCaveat[] {
     return reason ? [{ name, ...wording, reason }] : [];
   });
   // Freshness is measured even if the run has no check for it.
-  if (result.facts?.notGuaranteed?.freshness === undefined) return caveats;
+  if (result.facts.notGuaranteed?.freshness === undefined) return caveats;
   const entry = describeCaseOutcome(result).consistency;
   if (entry?.tone !== "good" || entry.notGuaranteed === undefined) return caveats;
   const reason = describeNoneSeen(entry.notGuaranteed);

@@ -202,9 +202,12 @@ testRule(
       "6 s of election and 1 s of unexplained delay",
     ],
     [{ causes: [cause("election", 0, 2)], phases, isLowerBound: true }, "election"],
-    [{ phases: { ...phases, remaining: 999_999 } }, "4 s of failure detection"],
     [
-      { phases: { ...phases, remaining: 1e6 } },
+      { causes: [cause("detection", 0, 4)], phases: { ...phases, remaining: 999_999 } },
+      "4 s of failure detection",
+    ],
+    [
+      { causes: [cause("detection", 0, 4)], phases: { ...phases, remaining: 1e6 } },
       "4 s of failure detection (the failover finished 1 s after the last failed write)",
     ],
   ],

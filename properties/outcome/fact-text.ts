@@ -18,12 +18,7 @@ import type {
 } from "../results/case-facts.ts";
 import type { LossKind, OutageFacts } from "../results/incident.ts";
 import type { SideFacts } from "../results/table-facts.ts";
-import {
-  describeReason,
-  listReleasedPhases,
-  omitRepeatedMachines,
-  unexplainedPhrase,
-} from "./reason-text.ts";
+import { describeReason, omitRepeatedMachines, unexplainedPhrase } from "./reason-text.ts";
 import { listUnserved } from "./unserved-text.ts";
 
 export const sumFailures = (failures: readonly FailureCount[]): number =>
@@ -165,7 +160,7 @@ function listSideOutages({
       ];
     },
   );
-  // The results of earlier releases can lack their sides.
+  // The outage of the minority is stated even if no side accounts for it.
   if (minorityOutage && !all.some(({ outage }) => overlaps(outage, minorityOutage))) {
     if (general && !general.isOutsidePartition && all.length === 0)
       all.push({ outage: general, location: "on the majority side" });
@@ -234,10 +229,8 @@ const negligibleShare = 0.02;
  * undefined if no reason was recorded. An outage of uncertain length gets its reasons without lengths.
  */
 export function describePhases(outage: OutageFacts): string | undefined {
-  const { causes, phases, isLowerBound } = outage;
-  const parts =
-    causes?.map((each) => [describeReason(each), getLength(each)] as const) ??
-    (phases ? listReleasedPhases(phases) : []);
+  const { causes = [], phases, isLowerBound } = outage;
+  const parts = causes.map((each) => [describeReason(each), getLength(each)] as const);
   const minLength = getLength(outage) * negligibleShare;
   const totals = [...groupBy(parts, ([name]) => name)]
     .map(([name, own]) => ({ name, length: own.reduce((sum, [, each]) => sum + each, 0) }))

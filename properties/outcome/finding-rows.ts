@@ -4,7 +4,6 @@
  */
 
 import { countText, lengthText } from "../../sim/parts/text/number-text.ts";
-import { getCaseFacts } from "../facts/stored-facts.ts";
 import type { CaseFacts } from "../results/case-facts.ts";
 import type { CaseResult } from "../results/run-result.ts";
 import type { LagFacts, RepairFacts } from "../results/table-facts.ts";
@@ -43,7 +42,7 @@ export function listFindingRows(
   result: CaseResult,
   omitted: readonly string[] = [],
 ): readonly FindingRow[] {
-  const facts = getCaseFacts(result);
+  const { facts } = result;
   const [sides, maxSides] = [facts.sides ?? [], 2 * maxEntries];
   const cap = classifyCap(facts);
   const groups: readonly RowGroup[] = [

@@ -27,7 +27,7 @@ import { listViolations } from "./violations.ts";
 /** The incident that the case's outcome is about comes first. */
 export function rankIncidents(result: CaseResult): Incident[] {
   const { facts } = result;
-  if (facts?.incidents === undefined) return [];
+  if (facts.incidents === undefined) return [];
   const { stated, problems } = examineCase(result);
   return [...new Set([...selectAll([...stated, ...problems], result), ...facts.incidents])];
 }
@@ -44,7 +44,7 @@ export function findHeadlineIncident(
   const isAboutTable = opensWithCapacity(run);
   const [caseIndex = 0] = isAboutTable ? [0] : selectLeadCases(run);
   const result = run.cases[caseIndex];
-  if (result?.facts?.incidents === undefined) return undefined;
+  if (result?.facts.incidents === undefined) return undefined;
   const [incident] = isAboutTable
     ? selectAll(listTableProblems(examineCase(result)), result)
     : [findCaseHeadline(result, run.subject?.covers, run.lead?.picture)];
@@ -52,7 +52,7 @@ export function findHeadlineIncident(
 }
 
 const selectAll = (problems: readonly Problem[], { facts }: CaseResult) =>
-  problems.flatMap((problem) => selectIncidents(problem, facts!));
+  problems.flatMap((problem) => selectIncidents(problem, facts));
 
 /** @param covers the topics that the scenario's own outcome states about the case, if it has one */
 export function findCaseHeadline(
@@ -76,7 +76,7 @@ export function describeIncident(
   result: CaseResult,
 ): { readonly label: string; readonly cause?: string } {
   const { limit, mechanism } = incident.cause;
-  const throttling = result.facts!.throttling?.[limit ?? -1];
+  const throttling = result.facts.throttling?.[limit ?? -1];
   const cause = [
     throttling && incident.kind === "lag"
       ? `its updates were throttled at ${nameLimit(throttling)}`
@@ -100,7 +100,7 @@ function labelIncident(incident: Incident, result: CaseResult): string {
     case "violation":
       return (
         listViolations(result).find(({ check }) => check.name === scope.check)?.text ??
-        describeRepeats(result.facts!.writes)!
+        describeRepeats(result.facts.writes)!
       );
     case "outage":
       return labelOutage(incident);
@@ -126,7 +126,7 @@ function labelIncident(incident: Incident, result: CaseResult): string {
 
 /** An incident covers one cause, whose requests can have ended in different ways. */
 function nameUnserved(cause: Incident["scope"]["failure"], { facts }: CaseResult): string {
-  const [only, other] = listUnserved(facts!.requests).filter(({ members }) =>
+  const [only, other] = listUnserved(facts.requests).filter(({ members }) =>
     members.some((each) => each.cause === cause),
   );
   return other ? "not served" : (only?.phrase ?? cause!);

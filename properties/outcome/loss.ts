@@ -42,7 +42,7 @@ function createLossProblem(loss: Loss, result: MeasuredCase): Problem {
 
 /** A loss that also occurs outside the faults must not read as if they caused all of it. */
 function explainLoss(loss: Loss, { facts }: MeasuredCase): string | undefined {
-  const incidents = facts?.incidents?.filter(({ scope }) => scope.loss === loss.kind) ?? [];
+  const incidents = facts.incidents?.filter(({ scope }) => scope.loss === loss.kind) ?? [];
   // `cause.test` is the result of reruns without the faults, which is better evidence than timing.
   const mayNotNeedFaults = incidents.some(({ cause }) => cause.isAlsoOutsideFaults && !cause.test);
   if (!mayNotNeedFaults) return loss.cause;

@@ -1,5 +1,5 @@
 import test from "ava";
-import { getCaseFacts } from "../facts/stored-facts.ts";
+import { migrateCase } from "../../cli/migrations/results/case-result.ts";
 import { isControlRun } from "../facts/violated-checks.ts";
 import type { CaseResult, PropertyResult, RunResult } from "../results/run-result.ts";
 import { describeCheckStatus, describeVerdict } from "./expectations.ts";
@@ -37,14 +37,14 @@ const evidence = {
   skipped: [],
 };
 
-/** Creates a healthy case of 1,000 writes, with the given metrics on top. */
+/** Creates a healthy case of 1,000 writes, with the given metrics on top. Its facts are estimated. */
 function createCase(
   metrics: Record<string, number> = {},
   rest: Partial<CaseResult> = {},
 ): CaseResult {
   const healthy = { requests: 1_000, requestsServed: 1, acknowledged: 1_000, lost: 0 };
   const values = Object.entries({ ...healthy, writeLatencyP50: 2, longestOutage: 3, ...metrics });
-  return {
+  const stored = {
     name: "store",
     system: "store",
     verdict: "holds",
@@ -59,6 +59,7 @@ function createCase(
     settings: [],
     ...rest,
   };
+  return migrateCase(stored as CaseResult, "", "store");
 }
 
 const createRun = (cases: readonly CaseResult[], rest: Partial<RunResult> = {}): RunResult =>
@@ -72,7 +73,7 @@ const withCheck = (name: string, reason = "", metrics = {}): CaseResult =>
 
 const throttled = { requestsServed: 0.52, refusedTableWriteProvisionedThroughputExceeded: 480 };
 const outage = { longestOutage: 1_490, writeWaitServedOrNotMax: 1_560 };
-const healthyFacts = getCaseFacts(createCase());
+const healthyFacts = createCase().facts;
 const stop = check("runs to its end", { kind: "sometimes", verdict: "unknown" });
 
 const examples: readonly (readonly [situation: string, result: CaseResult, label: string])[] = [
@@ -279,9 +280,10 @@ test('"None lost" requires writes that were read back', (t) => {
 });
 
 test("a result of version 0.1.0, which has no evidence, relies on its checks", (t) => {
-  const { evidence: _, ...stored } = createCase();
-  t.is(describeCaseOutcome(stored).loss?.text, "None lost");
-  t.deepEqual(Object.keys(describeCaseOutcome({ ...stored, properties: [] })), [
+  const { evidence: _, facts: __, ...stored } = createCase();
+  const describe = (each: object) => describeCaseOutcome(migrateCase(each as CaseResult, "", ""));
+  t.is(describe(stored).loss?.text, "None lost");
+  t.deepEqual(Object.keys(describe({ ...stored, properties: [] })), [
     "label",
     "tone",
     "availability",

@@ -1,8 +1,7 @@
 /**
  * Describes the outcome of a run: the answer to the scenario's question, and what went wrong (its
- * problems). It reads only the result, so it also works on stored runs. The headline is the capacity
- * answer for a user's table, or else the scenario's own answer (its subject), or else the label of
- * the main case.
+ * problems). The headline is the capacity answer for a user's table, or else the scenario's own
+ * answer (its subject), or else the label of the main case.
  */
 
 import { isControlRun } from "../facts/violated-checks.ts";

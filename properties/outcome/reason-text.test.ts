@@ -1,7 +1,7 @@
 import { testRule } from "../metrics/rule-table.test-helper.ts";
-import type { FailoverPhases, OutageCause, OutageReason } from "../results/incident.ts";
+import type { OutageCause, OutageReason } from "../results/incident.ts";
 import { span } from "./cases.test-helper.ts";
-import { describeReason, listReleasedPhases } from "./reason-text.ts";
+import { describeReason } from "./reason-text.ts";
 
 testRule(
   "a reason names the machines that were missing",
@@ -22,34 +22,6 @@ testRule(
       { machines: ["a", "b"] },
       "waiting for the write quorum (a and b were unreachable)",
     ],
-  ],
-);
-
-const list = (rest: Partial<FailoverPhases>) =>
-  listReleasedPhases({
-    detection: 9,
-    election: 3,
-    takeover: 4,
-    takeoverActivity: "catching up",
-    retries: 6,
-    ...rest,
-  });
-
-testRule(
-  "released phases count the time without a leader within detection",
-  (rest: Partial<FailoverPhases>) => list(rest).map(([, length]) => length),
-  [
-    [{}, [9, 0, 0, 3, 4, 0, 6]],
-    [{ leaderless: 1, withoutMajority: 2, replication: 5 }, [8, 1, 2, 3, 4, 5, 6]],
-  ],
-);
-
-testRule(
-  "the last phase says whether the clients were isolated",
-  (rest: Partial<FailoverPhases>) => list(rest).at(-1)![0],
-  [
-    [{}, "reaching the new leader"],
-    [{ areClientsIsolated: true }, /^a network partition/],
   ],
 );
 

@@ -1,7 +1,7 @@
 /** The wording of the reasons for an outage. Each is a phrase that can follow "3 s of". */
 
 import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
-import type { FailoverPhases, OutageCause, OutageReason } from "../results/incident.ts";
+import type { OutageCause, OutageReason } from "../results/incident.ts";
 
 export const unexplainedPhrase = "unexplained delay";
 
@@ -62,14 +62,3 @@ export function omitRepeatedMachines(
     return text;
   });
 }
-
-/** The results of releases before 0.7.0 have only these phases. */
-export const listReleasedPhases = (phases: FailoverPhases): (readonly [string, number])[] => [
-  [phrases.detection, phases.detection - (phases.leaderless ?? 0)],
-  [phrases.leaderless, phases.leaderless ?? 0],
-  [phrases["no-majority"], phases.withoutMajority ?? 0],
-  [phrases.election, phases.election],
-  [phases.takeoverActivity, phases.takeover],
-  [phrases.replication, phases.replication ?? 0],
-  [phrases[phases.areClientsIsolated ? "client-isolation" : "retries"], phases.retries],
-];

@@ -30,7 +30,7 @@ export function selectRequests(
     ids.flatMap((id) => [id, relatedWrites?.missed[id] ?? relatedWrites?.replacedBy[id] ?? id]);
   const examples = withRelated([
     ...result.properties.flatMap((check) => check.operations.slice(0, maxWitnesses)),
-    ...(result.facts?.incidents ?? []).flatMap((incident) => incident.examples),
+    ...(result.facts.incidents ?? []).flatMap((incident) => incident.examples),
   ]);
   const workload = listWorkloadOperations(operations);
   const troubled = workload.filter(

@@ -1,6 +1,5 @@
 /** Builds the scorecard of the cases of a run. */
 
-import { getCaseFacts } from "../facts/stored-facts.ts";
 import { isControlRun } from "../facts/violated-checks.ts";
 import { findMetricRecord, listKeyMetrics } from "../metrics/metric-labels.ts";
 import { createNameResolver } from "../results/check-aliases.ts";
@@ -84,7 +83,7 @@ function listHarmColumns(run: RunResult, names: readonly string[]): readonly Col
 
 function classifyColumn(column: Column, result: CaseResult): string {
   const { requestsFailed, lost, consistency, lag, throttling } = standardColumns;
-  const unserved = column === requestsFailed ? listUnserved(getCaseFacts(result).requests) : [];
+  const unserved = column === requestsFailed ? listUnserved(result.facts.requests) : [];
   if (unserved.length > 0 && unserved.every(isDueToThrottling)) return "throttling";
   const kinds = { lost, consistency, lag, throttling };
   return Object.entries(kinds).find(([, each]) => each === column)?.[0] ?? "availability";

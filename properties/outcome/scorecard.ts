@@ -55,8 +55,6 @@ export interface ScorecardCell {
   readonly text: string;
   /** A shorter text for the terminal. */
   readonly brief?: string | undefined;
-  /** @deprecated Only the results of earlier releases have it. */
-  readonly legend?: string | undefined;
   /** A second line on pages. */
   readonly detail?: string | undefined;
   /** Pages show it on request, below the detail. */

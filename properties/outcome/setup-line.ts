@@ -108,14 +108,13 @@ export function summarizeFaults(
     faults.map(({ from, until }) => (until > from ? lengthText(until - from) : "")),
   );
   const omitMachines = ({ summary, about }: FaultBand) =>
-    summary?.replace(` (${about})`, "").replace(machineNames, "");
+    summary.replace(` (${about})`, "").replace(machineNames, "");
   const isAmbiguous = (fault: FaultBand) =>
     faults.some(
       (it) => it !== fault && it.from === fault.from && omitMachines(it) === omitMachines(fault),
     );
   const describe = (fault: FaultBand) =>
-    (namesMachines || isAmbiguous(fault) ? fault.summary : omitMachines(fault)) ??
-    `${fault.name} ${fault.about}`.trim();
+    namesMachines || isAmbiguous(fault) ? fault.summary : omitMachines(fault);
   const hasNoRoles = faults.every((it) => !it.leaderStandIn && omitMachines(it) === it.summary);
   const text =
     faults.length > maxListed
@@ -136,7 +135,7 @@ export function summarizeFaults(
 }
 
 function countFaults(faults: readonly FaultBand[]): string {
-  const kinds = [...groupBy(faults, ({ name, label = name }) => label)].map(([kind, own]) =>
+  const kinds = [...groupBy(faults, ({ label }) => label)].map(([kind, own]) =>
     countOf(own.length, kind, own[0]!.pluralLabel),
   );
   return kinds.length <= maxListed
@@ -152,7 +151,7 @@ function describeTimes({ from, until }: FaultBand): string {
     : `from ${lengthText(from)} to ${lengthText(until)}`;
 }
 
-/** A result that was stored before version 0.9.0 has only its systems and faults. */
+/** Without `setup.simulated`, the line has only the systems and the faults. */
 export function formatRunSetup(result: RunResult, detail: SetupDetail = "usual") {
   const cases = result.cases.map((each, index): LabeledSetup => {
     const faults = summarizeFaults(each.faults, detail === "full");
@@ -190,7 +189,7 @@ export function formatComparisonSetup(comparison: {
   );
 }
 
-/** Returns undefined for a study that was stored before version 0.9.0. */
+/** Returns undefined for a study whose points have no setup. */
 export function formatStudySetup({ points }: Pick<Study, "points">) {
   const described = points.filter(({ setup, baseline }) => setup && !baseline);
   const byCase = groupBy(described, (each) => each.case);

@@ -1,4 +1,5 @@
 import test from "ava";
+import { addStoredDescription } from "../../cli/migrations/results/stored-checks.ts";
 import { toPropertyResult } from "../../scenarios/engine/runner/evaluate/check-result.ts";
 import { acknowledgedWritesSurvive } from "../checks/histories/acknowledged-writes-survive.ts";
 import { linearizable } from "../checks/histories/linearizable.ts";
@@ -50,7 +51,7 @@ test("a user's check needs no description, and may have one", (t) => {
 
 test("a result of an earlier release is classified by its check's name", (t) => {
   const stored = ["no-stale-reads", "acknowledged-writes-survive", "outage at most 500 ms"];
-  t.deepEqual(describe(stored.map((name) => fail({ ...unnamed, name }))), [
+  t.deepEqual(describe(stored.map((name) => addStoredDescription(fail({ ...unnamed, name })))), [
     "staleness, degraded: stale reads",
     "loss, bad: writes lost",
     "availability, degraded: write outage above the limit",

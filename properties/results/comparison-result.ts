@@ -4,7 +4,6 @@ import type { CaseFacts, LeadershipFacts } from "./case-facts.ts";
 import type { Measures } from "./measure.ts";
 import type { FaultBand, MeasuredCase } from "./run-result.ts";
 import type { CaseSample, SeedEvidence } from "./study-result.ts";
-import type { SideFacts } from "./table-facts.ts";
 import type { CheckAspect, UncheckedExpectation, Verdict } from "./verdict.ts";
 
 export interface Comparison {
@@ -56,7 +55,7 @@ export interface ComparedExpectation {
 export interface ComparedSystem {
   /** "dynamodb", or "cassandra:ONE" if a consistency level was selected. */
   readonly name: string;
-  /** The result of the column's run. Absent if it did not run, and up to version 0.5.0. */
+  /** The result of the column's run. Absent if it did not run. */
   readonly result?: MeasuredCase;
   /** The system's metrics by name. */
   readonly figures: Measures;
@@ -78,7 +77,6 @@ export interface ComparedSystem {
   /** The other checks that leave the verdict of its run unknown, with their reasons. */
   readonly undecided?: readonly string[];
   readonly expectations?: readonly ComparedExpectation[];
-  readonly sides?: readonly Pick<SideFacts, "finalShare">[];
   readonly faultEffects?: CaseFacts["faultEffects"];
   /** For a scenario file, this equals the fingerprint of the same case in `run`. */
   readonly fingerprint?: string;
@@ -128,7 +126,6 @@ export interface ComparedSetup {
   readonly readWarnings?: readonly string[];
 }
 
-/** Comparisons stored before version 0.3.0 lack `failovers`. */
 export type Leadership = Omit<LeadershipFacts, "failovers">;
 
 /** The same run without an assumed source of error. */

@@ -31,14 +31,11 @@ export interface RunSetup {
   readonly systems: readonly string[];
   /** A few sentences with the databases, the table, the workload and the faults. */
   readonly text: string;
-  /**
-   * One line with the main values that all cases share, which may be none. Absent, like `cases`, in
-   * results stored before version 0.8.0.
-   */
+  /** One line with the main values that all cases share, which may be none. */
   readonly summary?: string;
   /** For each of the run's cases, a few sentences with its full setup and its changed settings. */
   readonly cases?: readonly string[];
-  /** The parts of the setup line for each case. Absent in results stored before version 0.9.0. */
+  /** The parts of the setup line for each case. */
   readonly simulated?: readonly SimulatedCase[];
 }
 

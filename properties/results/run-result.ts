@@ -34,7 +34,6 @@ import type {
   Verdict,
 } from "./verdict.ts";
 
-/** Results that versions 0.1.0 and 0.2.0 stored lack the fields of `CheckDescription`. */
 export interface PropertyResult extends CheckDescription {
   readonly name: string;
   /** See `property.ts`. "figure" checks metrics, and "sometimes" requires a coverage mark. */
@@ -62,7 +61,7 @@ export interface PropertyResult extends CheckDescription {
   readonly anomaly?: FoundAnomaly;
   /** Set by a limit on a metric or an outage, if the run measured it. */
   readonly limit?: CheckedLimit;
-  /** Set by every numeric limit whose value is finite. Stored since 0.9.0. */
+  /** Set by every numeric limit whose value is finite. */
   readonly compared?: ComparedValue;
   /** How long after its estimated deadline a built-in guarantee was first seen to hold, in µs. */
   readonly lateBy?: number;
@@ -75,23 +74,23 @@ export interface PropertyResult extends CheckDescription {
 }
 
 /** A fault and the interval in which it was active. */
-export interface FaultBand {
+export interface FaultInterval {
   /** The kind of fault, such as "zone-outage". */
   readonly name: string;
   /** Its target, such as "a", "storage-a" or "a | b, c". */
   readonly about: string;
   readonly from: number;
   readonly until: number;
-  /**
-   * A complete clause without times, such as "the leader (storage-a) crashed". This field and the
-   * following ones are absent in results stored before version 0.3.0.
-   */
-  readonly summary?: string;
+}
+
+export interface FaultBand extends FaultInterval {
+  /** A complete clause without times, such as "the leader (storage-a) crashed". */
+  readonly summary: string;
   /** A noun for the kind, such as "zone outage". */
-  readonly label?: string;
+  readonly label: string;
   readonly pluralLabel?: string;
   /** Faults of one family share a color. */
-  readonly family?: string;
+  readonly family: string;
   /** The machine that the target `leader` stood for, if the system has no leader. */
   readonly leaderStandIn?: string;
 }
@@ -159,13 +158,12 @@ export interface CaseResult {
   readonly deadline?: number;
   /** Unexpected failures come first, starting with the one nearest to the cause. */
   readonly properties: readonly PropertyResult[];
-  /** Absent in results stored by version 0.1.0. */
+  /** Absent if it was not recorded. */
   readonly evidence?: RunEvidence;
-  /** Absent in results stored before version 0.3.0. `getCaseFacts` also works on those. */
-  readonly facts?: CaseFacts;
+  readonly facts: CaseFacts;
   /** Empty if the run stopped early. It is not enumerable, so a copy or a stored result lacks it. */
   readonly metrics?: Metrics;
-  /** @deprecated Use `metrics`. These values have different units, such as "ms" and "s". */
+  /** The metrics as they are stored, each with its own unit, such as "ms" or "s". */
   readonly measures: Readonly<Record<string, Measure>>;
   readonly faults: readonly FaultBand[];
   readonly settings: readonly SettingUsed[];
@@ -262,7 +260,7 @@ export interface RunResult {
   readonly scenario: string;
   readonly question: string;
   readonly source: string;
-  /** Absent in the results of a search, and in those stored before version 0.7.0. */
+  /** Absent in the results of a search. */
   readonly setup?: RunSetup;
   readonly seed: number;
   readonly configHash: string;
@@ -320,7 +318,7 @@ export interface RunSubject {
   readonly clauses: readonly string[];
   /** The aspects of the main case that the clauses state, so that the outcome does not repeat them. */
   readonly covers: readonly Topic[];
-  /** The indexes of the cases that the clauses mention. Absent in the results of earlier releases. */
+  /** The indexes of the cases that the clauses mention. */
   readonly cases?: readonly number[];
 }
 

@@ -95,7 +95,7 @@ export interface CaseSample {
   /** The identical cases that ran once, as this case. */
   readonly mergedCases?: readonly string[];
   readonly system?: string;
-  /** A study keeps that of the lowest seed. Absent in results up to version 0.8.0. */
+  /** A study keeps that of the lowest seed. */
   readonly setup?: SimulatedCase;
   /** Set if the run is a property's draw. Its `seed` is then the number of the draw. */
   readonly isDraw?: true;
@@ -110,13 +110,12 @@ export interface CaseSample {
   readonly verdict: Verdict;
   /** The verdict of a file's `expect` alone. Absent if it has none. */
   readonly expectation?: Verdict;
-  /** The verdict of each expectation. Absent in results up to version 0.7.0. */
+  /** The verdict of each expectation. */
   readonly expectations?: readonly (ExpectationName & { readonly verdict: Verdict })[];
   readonly tone: OutcomeTone;
-  /** This field and the next are absent in results up to version 0.5.0. */
   readonly fingerprint?: string;
   readonly facts?: CaseFacts;
-  /** Absent in results up to version 0.6.0, and if the run stopped early. */
+  /** Absent if the run stopped early. */
   readonly cells?: readonly SampleCell[];
   readonly identicalTo?: IdenticalRun;
   readonly findings?: readonly SampleFinding[];

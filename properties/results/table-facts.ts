@@ -100,8 +100,6 @@ export interface ThrottlingFacts {
    * For reads in several Regions, those of the busiest.
    */
   readonly demand?: number;
-  /** @deprecated Never set. Each Region now has its own read capacity. */
-  readonly isSharedByRegions?: true;
   /** The partition key of most attempts that a partition's limit throttled. */
   readonly hotKey?: {
     readonly key: string;
@@ -154,19 +152,12 @@ export interface SplitFacts {
 export interface SideFacts {
   /** When the network was divided in this way. Absent if the run had no other network partition. */
   readonly periods?: readonly { readonly from: number; readonly until: number }[];
-  /** Absent only in the results of earlier releases. */
+  /** Absent if it was not recorded. */
   readonly position?: SideInPartition["position"];
   /** The side's Regions, or else its whole zones and the zones of its clients. */
   readonly places: { readonly kind: "region" | "zone"; readonly names: readonly string[] };
   readonly reads: ServedCount;
   readonly writes: ServedCount;
-  /**
-   * The lower of the shares of reads and of writes that were served, among those sent in the last
-   * quarter of the network partition. Absent if none was sent, apart from throttled or aborted ones.
-   *
-   * @deprecated No label depends on it. See `isAvailable`.
-   */
-  readonly finalShare?: number;
   /**
    * False if a read or write outage, even of some keys, lasted until the network partition healed.
    * True if the side was being served by then. Absent if its requests show neither.

@@ -1,6 +1,5 @@
 /** Reduces the result of a run to what a study keeps. */
 
-import { getCaseFacts } from "../facts/stored-facts.ts";
 import { isControlRun } from "../facts/violated-checks.ts";
 import { listScenarioMetrics, selectMetrics } from "../metrics/metric-labels.ts";
 import { examineCase, findEarlyStop } from "../outcome/case-outcome.ts";
@@ -54,7 +53,7 @@ const keepColumns = (cells: readonly SampleCell[], headings: readonly string[]) 
 export function sampleCase(result: CaseResult, setup?: SimulatedCase): CaseSample {
   const { name, mergedCases, system, verdict, properties, deadline, fingerprint } = result;
   const measured = result.measures;
-  const facts = getCaseFacts(result);
+  const { facts } = result;
   const faults = setup && summarizeFaults(result.faults);
   const examined = examineCase(result);
   const findings = listFindings(result, facts, examined);

@@ -1,7 +1,6 @@
 /** Keeps the scorecard cells of each run, and selects the median and the worst of each column. */
 
 import { getLength } from "../../sim/client/outage.ts";
-import { getCaseFacts } from "../facts/stored-facts.ts";
 import { listOutageColumns } from "../outcome/availability-cells.ts";
 import { listStandardColumns, namedColumns } from "../outcome/case-cells.ts";
 import { countFailures } from "../outcome/fact-text.ts";
@@ -48,7 +47,7 @@ export const columnOrder = [...Object.keys(sizes), "notServed"];
 
 /** Returns the standard cells of a run, and those that a metric or another run may call for. */
 export function sampleCells(result: MeasuredCase): readonly SampleCell[] {
-  const facts = getCaseFacts(result);
+  const { facts } = result;
   const standard = listStandardColumns([result]);
   const named = new Map(Object.keys(sizes).map((key) => [namedColumns.get(key)!, key]));
   const outages = listOutageColumns([result]).map(({ heading }) => heading);

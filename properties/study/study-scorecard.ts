@@ -27,7 +27,7 @@ interface Column {
 
 /** Lists the metrics that the answer quotes or that the scenarios ask for. */
 export function listAnswerMetrics({ points, leadMetrics, answerMetric }: Study): readonly string[] {
-  // The results of earlier releases have no cells, so their metrics are all that can be shown.
+  // If no point has cells, the metrics are all that can be shown.
   const isShown = (name: string) =>
     [answerMetric, "firstMonthCost"].includes(name) ||
     points.some(({ keyMetrics }) => keyMetrics?.includes(name)) ||

@@ -1,6 +1,5 @@
 /** The main table of a comparison. A cell has one value, and its qualification is a note. */
 
-import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
 import {
   createUnservedColumn,
   findLongestOutage,
@@ -10,7 +9,6 @@ import {
 import { isAvailableOnAllSides } from "../../properties/outcome/cap.ts";
 import { namedColumns, standardColumns } from "../../properties/outcome/case-cells.ts";
 import { describeCaseOutcome } from "../../properties/outcome/case-outcome.ts";
-import { getColumnResult } from "../../properties/outcome/column-result.ts";
 import { describeStaleness, getOutageBounds } from "../../properties/outcome/fact-text.ts";
 import { lowerFirst } from "../../properties/outcome/findings.ts";
 import { describeStaleQueries } from "../../properties/outcome/query-text.ts";
@@ -49,7 +47,7 @@ const maxCellLength = 20;
 export function createBriefTable(scorecard: Scorecard, comparison: Comparison, isPage = false) {
   const { systems } = comparison;
   const compared = systems.filter((_, index) => !scorecard.rows[index]!.absence);
-  const results = compared.map(getColumnResult);
+  const results = compared.map(({ result }) => result!);
   const sides = listUnservedColumns(results)
     .map(({ heading }) => heading)
     .filter((heading) => scorecard.columns.includes(heading));
@@ -85,9 +83,9 @@ export function createBriefTable(scorecard: Scorecard, comparison: Comparison, i
   };
   const listNotes = (system: ComparedSystem): readonly string[] => {
     const { cells, absence } = rows[systems.indexOf(system)]!;
-    const violations = !absence && describeCaseOutcome(getColumnResult(system)).otherViolations;
+    const violations = !absence && describeCaseOutcome(system.result!).otherViolations;
     return [
-      ...(!absence && isAvailableDespiteFailures(getColumnResult(system))
+      ...(!absence && isAvailableDespiteFailures(system.result!)
         ? ["available, as no outage lasted to the partition's end"]
         : []),
       ...cells.flatMap((cell) => cell?.note ?? []),
@@ -119,7 +117,7 @@ const getTitle = ({ name, sample }: ComparedSystem): string =>
   (/^[a-z]+(:\S+)?$/.test(name) && sample?.setup?.database) || name;
 
 function isAvailableDespiteFailures(result: MeasuredCase): boolean {
-  const facts = getCaseFacts(result);
+  const { facts } = result;
   const counts = facts.sides?.flatMap(({ reads, writes }) => [reads, writes]) ?? [];
   return isAvailableOnAllSides(facts) === true && counts.some(({ sent, served }) => served < sent);
 }
@@ -170,7 +168,7 @@ function listBriefColumns(
         text: "see note",
         note: isSentence ? text : `${lowerFirst(heading)}: ${text}`,
       };
-    const { requests } = getCaseFacts(getColumnResult(system));
+    const { requests } = system.result!.facts;
     const isPredicted =
       heading === throttling.heading && isProblem(cell) && !requests?.throttledAttempts;
     return isPredicted ? { ...cell, note: cell.detail } : cell;
@@ -179,14 +177,14 @@ function listBriefColumns(
 }
 
 function shortenOutage(cell: ScorecardCell, system: ComparedSystem): BriefCell {
-  const outage = findLongestOutage(getCaseFacts(getColumnResult(system)));
+  const outage = findLongestOutage(system.result!.facts);
   if (outage === undefined) return cell;
   const [text, whole] = [formatOutageBounds(getOutageBounds(outage)), lowerFirst(cell.text)];
   return { ...cell, text, note: text === whole ? undefined : `write outage ${whole}` };
 }
 
 function describeStaleReads(result: MeasuredCase): ScorecardCell | undefined {
-  const { staleness, linearizability } = getCaseFacts(result);
+  const { staleness, linearizability } = result.facts;
   if (staleness?.share) return { tone: "degraded", text: shareText(staleness.share) };
   const isFresh =
     staleness || linearizability?.verdict === "holds" || result.measures.staleReads?.value === 0;
@@ -199,13 +197,13 @@ function listStaleColumns(results: readonly MeasuredCase[]): readonly BriefColum
   const queries = namedColumns.get("staleQueries")!;
   const hasQueries = results.some(queries.describe);
   const showsReads = results
-    .map(getCaseFacts)
+    .map(({ facts }) => facts)
     .some(({ staleness }) => (hasQueries ? staleness?.share : staleness));
   return [...(showsReads ? [reads] : []), ...(hasQueries ? [queries] : [])].map(
     ({ heading, describe }) => ({
       heading,
       shorten(cell, system) {
-        const result = getColumnResult(system);
+        const result = system.result!;
         const stale = describe(result) ?? { text: "–" };
         const mark = isProblem(cell) && dependsOnAssumption(system, consistency) ? "*" : "";
         const note = qualifyStaleness(result);
@@ -225,7 +223,7 @@ function qualifyStaleness(result: MeasuredCase): string | undefined {
   const text = lowerFirst(entry.text);
   if (tone === "good")
     return notGuaranteed ? `${text}, but not guaranteed` : detail && `${text} (${detail})`;
-  const { staleness, queries = [] } = getCaseFacts(result);
+  const { staleness, queries = [] } = result.facts;
   const shown = [staleness && describeStaleness(staleness), ...queries.map(describeStaleQueries)];
   return shown.includes(text) ? undefined : text;
 }

@@ -1,8 +1,6 @@
 /** Groups the databases of a comparison by what they gave up during a network partition. */
 
-import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
 import { isAvailableOnAllSides, isConsistent } from "../../properties/outcome/cap.ts";
-import { getColumnResult } from "../../properties/outcome/column-result.ts";
 import type { Scorecard, ScorecardRow } from "../../properties/outcome/scorecard.ts";
 import type { ComparedSystem } from "../../properties/results/comparison-result.ts";
 import type { StudyPoint } from "../../properties/results/study-result.ts";
@@ -27,10 +25,10 @@ const groups: readonly (readonly [
 const absentGroup = "No result";
 
 export const wasPartitioned = (system: ComparedSystem): boolean =>
-  !system.notComparable && Boolean(getCaseFacts(getColumnResult(system)).sides?.length);
+  !system.notComparable && Boolean(system.result!.facts.sides?.length);
 
 function findGroup(system: ComparedSystem): string {
-  const facts = getCaseFacts(getColumnResult(system));
+  const { facts } = system.result!;
   return groups.find(
     ([, availability, consistency]) =>
       availability === isAvailableOnAllSides(facts) && consistency === isConsistent(facts),

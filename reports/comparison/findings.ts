@@ -1,6 +1,5 @@
 /** Summarizes a comparison in one sentence per distinct behavior. */
 
-import { getColumnResult } from "../../properties/outcome/column-result.ts";
 import { lowerFirst } from "../../properties/outcome/findings.ts";
 import { describeCaseOutcome, formatHeadline } from "../../properties/outcome/outcome.ts";
 import type { ComparedSystem, Comparison } from "../../properties/results/comparison-result.ts";
@@ -46,5 +45,5 @@ const describeAssumption = ({ control }: ComparedSystem, check: string): string 
 
 const describeBehavior = (system: ComparedSystem): string =>
   system.notComparable === undefined
-    ? lowerFirst(formatHeadline(describeCaseOutcome(getColumnResult(system))))
+    ? lowerFirst(formatHeadline(describeCaseOutcome(system.result!)))
     : `not compared, because ${system.notComparable}`;

@@ -1,8 +1,6 @@
 /** The layout of a comparison on one seed. */
 
-import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
 import { listAssumptionNotes } from "../../properties/outcome/assumed-values.ts";
-import { getColumnResult } from "../../properties/outcome/column-result.ts";
 import { decideComparison } from "../../properties/outcome/comparison-verdict.ts";
 import { capitalize } from "../../properties/outcome/findings.ts";
 import { isMarkedRow } from "../../properties/outcome/scorecard.ts";
@@ -70,7 +68,7 @@ export function createComparisonLayout(
 }
 
 const servesAfterHealing = (system: ComparedSystem): boolean =>
-  getCaseFacts(getColumnResult(system)).sides!.some(({ servedAfterHeal }) => servedAfterHeal);
+  system.result!.facts.sides!.some(({ servedAfterHeal }) => servedAfterHeal);
 
 /** Systems with the same note share a line. */
 export function mergeNotes<System extends { readonly name: string }>(

@@ -1,7 +1,12 @@
 import test from "ava";
 import type { ComparedSystem, Comparison } from "../../properties/results/comparison-result.ts";
+import { withResults } from "./columns.test-helper.ts";
 import { summarizeComparison } from "./findings.ts";
 import { renderComparison } from "./page.ts";
+
+const summarize = (comparison: Comparison) => summarizeComparison(withResults(comparison));
+const render = (comparison: Comparison, replay: string) =>
+  renderComparison(withResults(comparison), replay);
 
 const share = (value: number) => ({ value, unit: "share" });
 const course = [{ name: "minority side", windows: [{ asked: 2, fresh: 1, stale: 1 }] }];
@@ -45,12 +50,12 @@ const comparison: Comparison = {
 };
 
 test("the page lists the findings, and databases that behaved the same share a sentence", (t) => {
-  t.deepEqual(summarizeComparison(comparison), [
+  t.deepEqual(summarize(comparison), [
     "one and three: availability not measured.",
     "two: not linearizable.",
   ]);
-  const page = renderComparison(comparison, "npx quorate compare s --seed 7");
-  for (const finding of summarizeComparison(comparison)) t.true(page.includes(finding));
+  const page = render(comparison, "npx quorate compare s --seed 7");
+  for (const finding of summarize(comparison)) t.true(page.includes(finding));
   t.true(page.includes("0123456789abcdef"));
 });
 
@@ -61,7 +66,7 @@ test("the scenario's checks come first and name the databases that violate them"
     ],
   });
   const said = (verdict: "holds" | "broken") =>
-    summarizeComparison({
+    summarize({
       ...comparison,
       systems: [{ ...refusing, ...moves("holds") }, { ...taking, ...moves(verdict) }, refusing],
     })[0];
@@ -71,10 +76,7 @@ test("the scenario's checks come first and name the databases that violate them"
 
 test("a missing metric is shown as a dash, and client values are escaped", (t) => {
   const { divergentKeys: _, ...figures } = refusing.figures;
-  const page = renderComparison(
-    { ...comparison, systems: [{ ...refusing, figures }, taking] },
-    "x",
-  );
+  const page = render({ ...comparison, systems: [{ ...refusing, figures }, taking] }, "x");
   const row = /keys that diverged[\s\S]*?<\/tr>/.exec(page)?.[0] ?? "";
   t.regex(row, /<b>–<\/b>.*<b>3<\/b>/);
   const shown = page.replace(/<script[\s\S]*?<\/script>/g, "");
@@ -84,7 +86,7 @@ test("a missing metric is shown as a dash, and client values are escaped", (t) =
 
 test("the page separates guaranteed from none seen, and shows each column's setup and assumptions", (t) => {
   const setup = { machines: { a: 1, b: 2 }, settings: { hints: "<off>" }, faults: [], notes: [] };
-  const page = renderComparison(
+  const page = render(
     {
       ...comparison,
       systems: [

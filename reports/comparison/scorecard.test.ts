@@ -1,5 +1,3 @@
-/** These columns have no run result, like those that releases up to 0.5.0 saved. */
-
 import test from "ava";
 import type {
   ComparedCheck,
@@ -7,6 +5,7 @@ import type {
   Comparison,
 } from "../../properties/results/comparison-result.ts";
 import { renderScorecard } from "../layout/scorecard-table.ts";
+import { withResults } from "./columns.test-helper.ts";
 import { createScorecard } from "./scorecard.ts";
 
 const survives: ComparedCheck = {
@@ -36,19 +35,20 @@ const createSystem = (
   ...changes,
 });
 
-const createComparison = (...systems: ComparedSystem[]): Comparison => ({
-  tool: "quorate",
-  version: "1",
-  scenario: "s",
-  question: "",
-  seed: 7,
-  requests: { count: 2 },
-  faults: [],
-  loadEnds: 1_000_000,
-  deadline: 1_000,
-  window: 1_000_000,
-  systems,
-});
+const createComparison = (...systems: ComparedSystem[]): Comparison =>
+  withResults({
+    tool: "quorate",
+    version: "1",
+    scenario: "s",
+    question: "",
+    seed: 7,
+    requests: { count: 2 },
+    faults: [],
+    loadEnds: 1_000_000,
+    deadline: 1_000,
+    window: 1_000_000,
+    systems,
+  });
 
 const score = (...systems: ComparedSystem[]) => createScorecard(createComparison(...systems));
 const listTexts = (system: ComparedSystem) => score(system).rows[0]!.cells.map((one) => one?.text);

@@ -1,6 +1,5 @@
 /** Summarizes a comparison as a table of the availability, consistency and loss of each database. */
 
-import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
 import { getMetricLabel } from "../../properties/metrics/metric-labels.ts";
 import { locateSides } from "../../properties/outcome/availability-cells.ts";
 import { formatTradeOff, withCapLabel } from "../../properties/outcome/cap.ts";
@@ -10,7 +9,6 @@ import {
   standardColumns,
 } from "../../properties/outcome/case-cells.ts";
 import { describeCaseOutcome, describeEarlyStop } from "../../properties/outcome/case-outcome.ts";
-import { getColumnResult } from "../../properties/outcome/column-result.ts";
 import { capitalize } from "../../properties/outcome/findings.ts";
 import {
   isProblem,
@@ -36,13 +34,13 @@ interface ComparisonScorecard extends Scorecard {
 /** Has the cells of `run`, and the share that each database served within one common deadline. */
 export function createScorecard({ systems, deadline }: Comparison): ComparisonScorecard {
   const compared = systems.filter((each) => explainAbsence(each) === undefined);
-  const results = compared.map(getColumnResult);
+  const results = compared.map(({ result }) => result!);
   const columns = listStandardColumns(results);
-  // A comparison that an earlier release saved has only metrics for throttling and lag.
-  const saved = compared.some(({ result }) => !result)
+  // Without request counts, only the metrics show throttling and lag.
+  const fallbacks = results.some(({ facts }) => !facts.requests)
     ? ["throttledRequestShare", "indexLagP50"]
     : [];
-  const metrics = ["availability", ...saved].filter((name) =>
+  const metrics = ["availability", ...fallbacks].filter((name) =>
     compared.some((system) => formatSystemMetric(system, name)),
   );
   const labels = metrics.map((name) =>
@@ -110,7 +108,7 @@ const maxNamedSystems = 3;
 function writeHeadline(systems: readonly ComparedSystem[]): string {
   if (systems.length === 0) return "None of these databases completed the workload.";
   const findings = systems.flatMap((system) =>
-    listSacrifices(getColumnResult(system)).map((text, rank) => ({
+    listSacrifices(system.result!).map((text, rank) => ({
       // The asterisk refers to the note about an assumed setting.
       name: system.name + (system.control?.decides.length ? "*" : ""),
       text,
@@ -157,7 +155,7 @@ function listSacrifices(result: MeasuredCase): readonly (string | undefined)[] {
   const findProblem = (column: ScorecardColumn<MeasuredCase>, text: string) =>
     isProblem(column.describe(result)) ? text : undefined;
   const { tone, otherViolations } = describeCaseOutcome(result);
-  const { requests, staleness, queries = [], linearizability } = getCaseFacts(result);
+  const { requests, staleness, queries = [], linearizability } = result.facts;
   const cap = describeCap(result);
   const unserved = listUnserved(requests);
   const main = unserved.find((each) => !isDueToThrottling(each));
@@ -187,7 +185,7 @@ function listSacrifices(result: MeasuredCase): readonly (string | undefined)[] {
   ];
   if (problems.some(Boolean)) return problems;
   const isUnchecked = linearizability?.verdict === "unknown" && !consistency.describe(result);
-  // The comparisons of earlier releases have no request counts, and so no tone.
+  // Without request counts, an unknown tone does not mean that a check was undecided.
   if (isUnchecked || (requests && tone === "unknown"))
     return [...problems, "had an undecided result"];
   return [...problems, tone === "degraded" ? "had degraded service" : "showed no problem"];

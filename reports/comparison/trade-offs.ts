@@ -3,9 +3,7 @@
  * run with a network partition, and `otherwise` is the run without one.
  */
 
-import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
 import { isAvailableOnAllSides, isConsistent } from "../../properties/outcome/cap.ts";
-import { getColumnResult } from "../../properties/outcome/column-result.ts";
 import type { TradeOff } from "../../properties/results/comparison-result.ts";
 import type { Measure, Measures } from "../../properties/results/measure.ts";
 
@@ -27,15 +25,15 @@ export function summarizeTradeOff(
   baseline: Measures = {},
 ): TradeOffSummary {
   if (otherwise.notComparable !== undefined) return { inCut: "–", otherwise: "–" };
-  const partitioned = getCaseFacts(getColumnResult(inCut));
+  const partitioned = inCut.result?.facts;
   return {
     inCut: listTrueFlags({
-      availability: isAvailableOnAllSides(partitioned) === false,
-      consistency: isConsistent(partitioned) === false,
+      availability: partitioned !== undefined && isAvailableOnAllSides(partitioned) === false,
+      consistency: partitioned !== undefined && isConsistent(partitioned) === false,
     }),
     otherwise: listTrueFlags({
       latency: latencyMetrics.some((name) => isSlow(otherwise.figures[name], baseline[name])),
-      consistency: isConsistent(getCaseFacts(getColumnResult(otherwise))) === false,
+      consistency: isConsistent(otherwise.result!.facts) === false,
     }),
   };
 }

@@ -34,7 +34,7 @@ function matchIncidents({ result, incidentRequests }: CaseRecording, rows: reado
   for (const [row, attempts] of rows.entries())
     for (const { request } of attempts) rowsById.set(request, row);
   const byRow = rows.map((): Incident[] => []);
-  const incidents = (result.facts?.incidents ?? []).map((incident) => {
+  const incidents = (result.facts.incidents ?? []).map((incident) => {
     const ids = incidentRequests?.[incident.id] ?? [];
     const affected = [...new Set(ids.flatMap((id) => rowsById.get(id) ?? []))];
     for (const row of affected) byRow[row]!.push(incident);

@@ -74,7 +74,7 @@ export function describeResult(attempt: Operation): string {
 }
 
 function explainLimit({ kind, cause }: Incident, { facts }: CaseResult): string[] {
-  const throttling = facts?.throttling?.[cause.limit ?? -1];
+  const throttling = facts.throttling?.[cause.limit ?? -1];
   if (throttling === undefined || kind === "lag") return [];
   const { limit, resource, access, capacity, laterCapacity, demand, hotKey, affects } = throttling;
   const units = (count: number) =>

@@ -38,7 +38,7 @@ function renderFilters({
       markup`<label><input type="radio" name="requests-${number}" value="${name}"${name === "all" && markup` checked`}> ${name} <b>${countText(count)}</b></label>`
     );
   });
-  const incidents = (result.facts?.incidents ?? [])
+  const incidents = (result.facts.incidents ?? [])
     .filter(({ id }) => incidentRequests?.[id]?.length)
     .map(
       (incident) =>
@@ -96,7 +96,7 @@ export function renderRequestsPanel(
     pathCount < requests.total &&
     `To stay small, this page lists ${countText(requests.id.length)} of ${countOf(requests.total, "request")} and has the paths of ${countText(pathCount)}, starting with those of incidents. `;
   const unidentifiedNote =
-    recording.result.facts?.incidents?.some(({ isUnidentified }) => isUnidentified) &&
+    recording.result.facts.incidents?.some(({ isUnidentified }) => isUnidentified) &&
     "The data shows how many requests an incident affected, but does not identify all of them. ";
   const list = renderDisclosure(
     `case-${number}-operations`,

@@ -1,7 +1,6 @@
 /** The "lag" picture: lag over time if it changed, and otherwise its distribution. */
 
 import { listNotableLags } from "../../properties/facts/notable-lags.ts";
-import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
 import type { CaseRecording } from "../../properties/results/run-result.ts";
 import { findMax } from "../statistics/collections.ts";
 import { isAboutStream } from "../summary/consumer-table.ts";
@@ -31,7 +30,7 @@ const maxRows = 4;
 const rowHeights = [0, 260, 105, 60, 44];
 
 function hasChangingLag({ result }: CaseRecording): boolean {
-  const facts = getCaseFacts(result);
+  const { facts } = result;
   const hasEvents = facts.lags?.some(({ backfill }) => backfill || result.faults.length > 0);
   return hasEvents === true || listNotableLags(facts).length > 0;
 }

@@ -40,8 +40,8 @@ export function buildLagRows({ recording }: CaseView, lags = recording.lags ?? [
   return lags.flatMap((lag): SeriesRow | [] => {
     const { kind, index, region, timeline } = lag;
     if (timeline === undefined) return [];
-    const backfill = result.facts?.lags?.find(({ name }) => name === index)?.backfill;
-    const brackets = (result.facts?.incidents ?? []).flatMap(({ from, until, scope }) =>
+    const backfill = result.facts.lags?.find(({ name }) => name === index)?.backfill;
+    const brackets = (result.facts.incidents ?? []).flatMap(({ from, until, scope }) =>
       scope.lag?.kind === kind &&
       scope.lag.name === (index ?? region) &&
       (!lag.consumer || lag.max >= scope.lag.max)

@@ -64,6 +64,8 @@ const recording: CaseRecording = {
         name: "cut",
         about: "a | b, c",
         summary: "zone a was partitioned from zones b and c",
+        label: "network partition",
+        family: "cut",
         ...during,
       },
     ],
@@ -173,7 +175,16 @@ test("the first leader of a group and a renewed lease are not turning points", (
 });
 
 test("names from a run stay text", (t) => {
-  const faults = [{ name: "crash", about: "<b>$&", summary: "<b>$& crashed", ...during }];
+  const faults = [
+    {
+      name: "crash",
+      about: "<b>$&",
+      summary: "<b>$& crashed",
+      label: "crash",
+      family: "kill",
+      ...during,
+    },
+  ];
   const picture = render(renderAvailabilityLead, {
     ...recording,
     result: { ...recording.result, faults },

@@ -8,7 +8,6 @@ import type {
 import { countOf, countText, instantText, lengthText } from "../../sim/parts/text/number-text.ts";
 import { renderCollapsedPanel } from "../layout/collapsed-panel.ts";
 import { type Markup, markup } from "../text/escape.ts";
-import { describeFaultBand } from "../text/fault-descriptions.ts";
 
 /** Renders a case's workload, faults and settings. `renderDefaults` shows the default settings. */
 export function renderConfiguration({ result, inputs }: CaseRecording, caseNumber: number): Markup {
@@ -87,7 +86,7 @@ function renderFaultList(faults: readonly FaultBand[]): Markup {
     .slice(0, maxFaults)
     .map(
       (fault) =>
-        markup`<li>${describeFaultBand(fault)}; from ${instantText(fault.from)} to ${instantText(fault.until)} (${lengthText(fault.until - fault.from)}). <code>${fault.name}</code></li>`,
+        markup`<li>${fault.summary}; from ${instantText(fault.from)} to ${instantText(fault.until)} (${lengthText(fault.until - fault.from)}). <code>${fault.name}</code></li>`,
     );
   const hidden = faults.length - items.length;
   return markup`<ul class="small">${items}${hidden > 0 && markup`<li>${countOf(hidden, "later fault")} not listed.</li>`}</ul>

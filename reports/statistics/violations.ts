@@ -1,4 +1,3 @@
-import { addStoredDescription } from "../../properties/facts/stored-checks.ts";
 import { getCheckLabel } from "../../properties/results/lead.ts";
 import type { PropertyResult } from "../../properties/results/run-result.ts";
 
@@ -21,7 +20,7 @@ export function listViolations(properties: readonly PropertyResult[]): readonly 
       const { verdict, at, name, reason, expected } = check;
       if (verdict !== "broken" || at === undefined) return [];
       const isExpected = expected === "broken";
-      const isOutageControl = isExpected && addStoredDescription(check).aspect === "availability";
+      const isOutageControl = isExpected && check.aspect === "availability";
       const label = getCheckLabel(check);
       return [{ at, name, label, reason, isExpected, ...(isOutageControl && { isOutageControl }) }];
     })

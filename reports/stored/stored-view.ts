@@ -16,7 +16,7 @@ export interface StoredEntry {
   /** Missing if the folder does not record a verdict. */
   readonly verdict?: Verdict;
   readonly sentence?: string;
-  /** Missing for sweeps, comparisons, and runs that an earlier version stored. */
+  /** Missing for sweeps and comparisons, and if the run did not record it. */
   readonly outcome?: Pick<Outcome, "label" | "tone" | "caseLabel">;
   /** A UTC time such as "2026-12-23 23:10:34". Missing if no date was stored. */
   readonly date?: string;

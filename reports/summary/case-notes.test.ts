@@ -20,6 +20,14 @@ function createResult(names: readonly string[], figures: readonly string[]): Run
     name,
     verdict: "holds" as const,
     properties: [],
+    facts: {
+      requests: { total: 10, served: 10, failures: [], throttledAttempts: 0, longestWait: 0 },
+      writes: {
+        acknowledged: 0,
+        checked: 0,
+        losses: name === "hot" ? [{ kind: "missing" as const, count: 2 }] : [],
+      },
+    },
     measures: {
       refusalsEach: { value: name.length, unit: "count" },
       requests: { value: 10, unit: "count" },

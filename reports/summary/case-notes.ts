@@ -1,6 +1,5 @@
 /** The notes below the scorecard of a run, which give causes and what its columns do not show. */
 
-import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
 import { describeAssumedValues } from "../../properties/outcome/assumed-values.ts";
 import { examineCase } from "../../properties/outcome/case-outcome.ts";
 import { listWarnings } from "../../properties/outcome/case-warnings.ts";
@@ -55,7 +54,7 @@ export function listCaseNotes(result: RunResult, omitsTopology = false): readonl
       notes.get(text)!.labels.push(getCaseLabel(result, each));
     };
     const { problems } = examineCase(each);
-    const facts = getCaseFacts(each);
+    const { facts } = each;
     // Without retries, the column of throttled attempts already gives the share of requests.
     const isThrottlingShown =
       lead?.metrics?.includes("throttledShare") &&

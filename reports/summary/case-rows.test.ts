@@ -78,16 +78,19 @@ test("the rows show the latency of queries and the stream records that were not 
 });
 
 test("a failover shows its outage, its phases and the latency around it", (t) => {
-  const phases = {
-    detection: 1_090_000,
-    election: 4_000,
-    takeover: 416_000,
-    takeoverActivity: "waiting for the old lease",
-    retries: 0,
-  };
+  const causes = [
+    { reason: "detection", from: 10e6, until: 11_090_000 },
+    { reason: "election", from: 11_090_000, until: 11_094_000 },
+    {
+      reason: "takeover",
+      activity: "waiting for the old lease",
+      from: 11_094_000,
+      until: 11_510_000,
+    },
+  ] as const;
   const rows = listRows(
     {
-      outage: { from: 10e6, until: 11_510_000, phases },
+      outage: { from: 10e6, until: 11_510_000, causes },
       leadership: { title: "leader", first: ["a"], takeovers: [], failovers: 1 },
     },
     {

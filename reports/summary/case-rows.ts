@@ -1,6 +1,5 @@
 /** The table of a run with one case: its requests, outage, losses, consistency and latency. */
 
-import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
 import { isPrecise } from "../../properties/metrics/bounds.ts";
 import { measureText } from "../../properties/metrics/measure-text.ts";
 import {
@@ -94,7 +93,7 @@ export function listCaseRows(
 /** Lists the cause of the outage, and the notes below the table. */
 export function listCaseLines(result: CaseResult): readonly LabeledLine[] {
   if (findEarlyStop(result)) return [];
-  const facts = getCaseFacts(result);
+  const { facts } = result;
   const { requests, outage = facts.localOutage, sdkVersions = [] } = facts;
   const phases =
     outage &&

@@ -1,7 +1,6 @@
 /** Summarizes the checks of a run, and shows in full those that did not end as expected. */
 
 import { survivalCheck } from "../../properties/facts/losses.ts";
-import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
 import { capitalize } from "../../properties/outcome/findings.ts";
 import { describeStanding, qualifyCheck } from "../../properties/outcome/standing-text.ts";
 import { getCaseLabel, getCheckLabel, isAllowedFailure } from "../../properties/results/lead.ts";
@@ -81,7 +80,7 @@ const describeScope = (result: RunResult, each: CaseResult): string =>
 
 /** Lost writes are counted even where the system does not guarantee that there are none. */
 function listUnmeasured(result: CaseResult) {
-  const { acknowledged, checked } = getCaseFacts(result).writes;
+  const { acknowledged, checked } = result.facts.writes;
   const isLossMeasured = acknowledged > 0 && checked === acknowledged;
   const skipped = result.evidence?.skipped ?? [];
   return skipped.filter(({ name }) => name !== survivalCheck || !isLossMeasured);

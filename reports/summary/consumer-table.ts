@@ -11,7 +11,7 @@ import { countText, lengthText } from "../../sim/parts/text/number-text.ts";
 const isStreamName = (name: string): boolean => /^(stream|consumers-)/.test(name);
 
 function isCaseAboutStream(result: CaseResult): boolean {
-  const { lags = [], consumers = [] } = result.facts ?? {};
+  const { lags = [], consumers = [] } = result.facts;
   if (consumers.length === 0) return false;
   const isChecked = result.properties.some(
     ({ name, metric, expectation, verdict }) =>
@@ -25,7 +25,7 @@ function isCaseAboutStream(result: CaseResult): boolean {
   return (
     isChecked ||
     consumers.some(({ mismatch, discarded, lag }) => mismatch || discarded > 0 || lag?.pending) ||
-    result.facts?.failsOnlyConsumer === true ||
+    result.facts.failsOnlyConsumer === true ||
     stated?.aspect === "stream" ||
     (stated?.aspect === "lag" && isSlowest)
   );
@@ -33,7 +33,7 @@ function isCaseAboutStream(result: CaseResult): boolean {
 
 /** True if the scenario asks about its stream's consumers, or if a consumer decides an outcome. */
 export const isAboutStream = ({ cases, lead }: RunResult): boolean =>
-  cases.some(({ facts }) => facts?.consumers) &&
+  cases.some(({ facts }) => facts.consumers) &&
   (lead?.metrics?.some(isStreamName) === true || cases.some(isCaseAboutStream));
 
 function listCells(consumer: ConsumerFacts): readonly (ScorecardCell | undefined)[] {
@@ -61,9 +61,9 @@ const columns = [
 ];
 
 export function createConsumerTable(run: RunResult): Scorecard {
-  const hasOneEach = run.cases.every(({ facts }) => (facts?.consumers?.length ?? 0) <= 1);
+  const hasOneEach = run.cases.every(({ facts }) => (facts.consumers?.length ?? 0) <= 1);
   const rows = run.cases.flatMap((each) =>
-    (each.facts?.consumers ?? []).map((consumer): ScorecardRow => {
+    (each.facts.consumers ?? []).map((consumer): ScorecardRow => {
       const { name, route, isIdempotent } = consumer;
       const traits = [route && `behind ${route}`, !isIdempotent && "not idempotent"];
       return {

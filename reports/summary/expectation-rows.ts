@@ -1,6 +1,5 @@
 /** The table that opens a result, with one row for each expectation. */
 
-import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
 import { describeMeasuredValue } from "../../properties/outcome/expectations.ts";
 import { explainWaitingInLimit } from "../../properties/outcome/waiting-limits.ts";
 import type { MeasuredCase, PropertyResult } from "../../properties/results/run-result.ts";
@@ -74,7 +73,7 @@ export function explainMeasuredValue(
   prefix = "",
 ): readonly string[] {
   const { metric = "", verdict } = check;
-  const facts = getCaseFacts(result);
+  const { facts } = result;
   const isSlow = verdict === "broken" && /write\w*Latency/i.test(metric);
   const cause = explainWaitingInLimit(check, verdict, facts) ?? (isSlow && facts.writeLatencyCause);
   if (cause) return [`${prefix}${check.limit?.subject ?? metric}: ${cause}`];

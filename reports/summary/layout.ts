@@ -7,7 +7,6 @@ export const lineLabels = ["setup", "cause", "note"] as const;
 
 export type LabeledLine = readonly [label: (typeof lineLabels)[number], text: string];
 
-/** Results that an earlier release stored can lack the text. */
 export const listSetupLine = (text: string | undefined): readonly LabeledLine[] =>
   text ? [["setup", text]] : [];
 

@@ -1,6 +1,5 @@
 /** The layout of a run below its question, up to the tally of its checks. */
 
-import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
 import { isLesson } from "../../properties/outcome/expectations.ts";
 import { createRunScorecard } from "../../properties/outcome/run-scorecard.ts";
 import { formatRunSetup } from "../../properties/outcome/setup-line.ts";
@@ -38,7 +37,7 @@ export function createRunLayout<Block = never>(
   const isOmitted = expectations.length > 0 && !isVerbose ? isExplainedByRow : undefined;
   // The terminal's other rows cover a single consumer, and a table of cases has its own columns.
   const needsConsumers =
-    isPage || isVerbose || (!scorecard && (first.facts?.consumers ?? []).length > 1);
+    isPage || isVerbose || (!scorecard && (first.facts.consumers ?? []).length > 1);
   return {
     answer: result.explanation,
     tables: [
@@ -46,7 +45,7 @@ export function createRunLayout<Block = never>(
       { failedChecks: listFailedChecks(result, isOmitted) },
       ...(needsConsumers && isAboutStream(result) ? [createConsumerTable(result)] : []),
       (isPage && scorecard ? addBars(scorecard, result) : scorecard) ??
-        listCaseRows(result, getCaseFacts(first), showsPrice, isVerbose),
+        listCaseRows(result, first.facts, showsPrice, isVerbose),
       ...tables,
     ],
     lines: [

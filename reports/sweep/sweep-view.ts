@@ -7,7 +7,7 @@ import type { StudyView } from "../study/study-page.ts";
 export type SeedResult = Verdict | "crash";
 
 export interface SweepView {
-  /** For example, "quorate 0.1.0". */
+  /** The name and version of the program that wrote the results. */
   readonly version: string;
   readonly command: string;
   /** The question of the only scenario. */
@@ -29,7 +29,7 @@ export interface SweepView {
   readonly failures: readonly FailureKind[];
   /** Checks that were expected to fail in a control run but passed on every seed. */
   readonly idle: readonly FailedCheck[];
-  /** Missing if the results have no metrics, as in a folder of version 0.3. */
+  /** Missing if the results have no metrics. */
   readonly study?: StudyView;
   readonly evidence?: SearchEvidence;
   /** What a passing verdict does not cover. */

@@ -1,6 +1,5 @@
 /** Data about one case that several report panels need, computed once. */
 
-import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
 import type { CaseRecording } from "../../properties/results/run-result.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { findMax } from "../statistics/collections.ts";
@@ -37,7 +36,7 @@ export function createCaseView(recording: CaseRecording, number: number, caseCou
 }
 
 function chooseSpan({ result, loadEnds }: CaseRecording): Span {
-  const ends = (getCaseFacts(result).incidents ?? []).map(({ until }) => until);
+  const ends = (result.facts.incidents ?? []).map(({ until }) => until);
   const until = Math.min(result.virtualTime, findMax([loadEnds, ...ends]) || result.virtualTime);
   return { from: 0, until: Math.max(until, 1) };
 }

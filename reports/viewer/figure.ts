@@ -3,7 +3,6 @@
 import type { FaultBand } from "../../properties/results/run-result.ts";
 import { chartWidth } from "../drawing/frame.ts";
 import { type Markup, type MarkupPart, markup } from "../text/escape.ts";
-import { describeFaultBand, getFaultFamily } from "../text/fault-descriptions.ts";
 import { layOutAligned } from "./align-charts.ts";
 import type { CaseView } from "./case-view.ts";
 import type { Chart, Interval, Row } from "./chart.ts";
@@ -15,8 +14,8 @@ import { findPeak } from "./series-row.ts";
 export const toFaultInterval = (fault: FaultBand): Interval => ({
   from: fault.from,
   until: fault.until,
-  label: describeFaultBand(fault),
-  tone: getFaultFamily(fault),
+  label: fault.summary,
+  tone: fault.family,
 });
 
 export const buildFaultBands = ({ recording }: Pick<CaseView, "recording">): Interval[] =>

@@ -28,7 +28,7 @@ export function buildRequestRows(recording: CaseRecording, caseCount: number) {
 
 const listAffected = ({ result, incidentRequests }: CaseRecording, wanted: string): Set<number> =>
   new Set(
-    result.facts?.incidents?.flatMap(
+    result.facts.incidents?.flatMap(
       ({ kind, id }) => (kind === wanted && incidentRequests?.[id]) || [],
     ),
   );

@@ -118,7 +118,7 @@ export function runColumn(
   }).recording;
   const capacity = evaluateCapacity(setup.scenario, prepared, result, { seed }, maxEvents);
   skipFaultGuards({ cases: [result] });
-  const { faultEffects = [] } = result.facts!;
+  const { faultEffects = [] } = result.facts;
   const isListed = column.ownCase?.column !== undefined;
   const context = {
     ...setup,
@@ -141,7 +141,7 @@ export function runColumn(
   const lateBy = Math.max(...result.properties.map((each) => each.lateBy ?? 0));
   const notes = [
     ...column.notes,
-    ...(result.facts?.sdkVersions ?? []).map((versions) => `its clients use ${versions}`),
+    ...(result.facts.sdkVersions ?? []).map((versions) => `its clients use ${versions}`),
     ...readWarnings,
     ...(capacity && !capacity.isYes ? [`capacity answer: ${capacity.sentence.slice(0, -1)}`] : []),
     ...faultEffects.flatMap((each) => (each.reason ? describeUnusedFault(each) : [])),

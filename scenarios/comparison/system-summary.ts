@@ -3,7 +3,6 @@
 import { isAnsweredRead } from "../../properties/checks/histories/all-requests-linearizable.ts";
 import { createUnknownFinding } from "../../properties/contracts/property.ts";
 import { survivalCheck } from "../../properties/facts/losses.ts";
-import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
 import { mergeRegionalReplicas } from "../../properties/history-analysis/history-rewrite.ts";
 import { iterateRequests, type LogicalRequest } from "../../properties/metrics/availability.ts";
 import { isPrecise } from "../../properties/metrics/bounds.ts";
@@ -57,8 +56,8 @@ export function summarizeSystemRun(
 ): ComparedSystem {
   const { availability, expect } = details;
   const operations = mergeRegionalReplicas(details.history.operations);
-  const facts = getCaseFacts(result);
-  const { leadership, sides } = facts;
+  const { facts } = result;
+  const { leadership } = facts;
   const load = operations.filter(({ phase }) => phase === "load");
   const requests = [...iterateRequests(load)];
   const unsupported = listUnsupportedKinds(requests);
@@ -108,7 +107,6 @@ export function summarizeSystemRun(
     ...(smallSamples.length > 0 && {
       smallSamples: Object.fromEntries(smallSamples),
     }),
-    ...(sides && { sides }),
     ...(leadership && { leadership }),
   };
 }
@@ -124,7 +122,7 @@ const reduceResult = (
   faults,
   settings: settings.filter(({ isDefault }) => !isDefault),
   ...(evidence && { evidence }),
-  ...(facts && { facts }),
+  facts,
 });
 
 const explainUnsupported = (requests: readonly LogicalRequest[], kinds: readonly string[]) =>

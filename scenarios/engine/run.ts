@@ -179,7 +179,7 @@ export function planRun(
   }
   const { testsCauses = options.record } = options;
   function testCausesOf(result: CaseResult, index: number): readonly Incident[] {
-    const chosen = result.facts!.incidents!.filter(({ id }) => id === options.incident);
+    const chosen = result.facts.incidents!.filter(({ id }) => id === options.incident);
     const others =
       testsCauses === "shown"
         ? listShownIncidents(result, { scenario, options: input, cases, index })

@@ -100,7 +100,7 @@ function describeUnknown({
 function toDrawOutcome(sample: PassedSample): SeedOutcome<UnknownDraw> {
   const { cases } = sample.result;
   const guards = cases.flatMap(({ properties }) => properties.filter(isFaultGuard));
-  const effects = cases.flatMap(({ facts }) => facts?.faultEffects ?? []);
+  const effects = cases.flatMap(({ facts }) => facts.faultEffects ?? []);
   const faults = effects.map((effect) => {
     // A run has a guard only if it required the effects.
     const reason = guards[0] && checkFaultEffects([effect], effects)?.reason;

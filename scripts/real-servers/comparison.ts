@@ -31,7 +31,7 @@ export function simulateTrial(scenario: Scenario, seed: number): Summary {
   const { facts, measures } = (recording.result as SimulationResult).cases[0]!;
   return {
     outageSeconds: (measures.longestOutage?.value ?? 0) / 1_000,
-    lost: facts!.writes.losses.reduce((sum, { count }) => sum + count, 0),
+    lost: facts.writes.losses.reduce((sum, { count }) => sum + count, 0),
     ...summary,
   };
 }

@@ -165,7 +165,7 @@ function selectAnimation(
   const named = selectCase(run.cases, caseName, run.lead);
   const chosen = cases.filter(({ result }) => caseName === undefined || result.name === named.name);
   const ids = [
-    ...new Set(chosen.flatMap(({ result }) => result.facts?.incidents ?? []).map(({ id }) => id)),
+    ...new Set(chosen.flatMap(({ result }) => result.facts.incidents ?? []).map(({ id }) => id)),
   ];
   if (incident !== undefined && !ids.includes(incident)) {
     const hint = ids.length > 0 ? didYouMean(incident, ids) : ": the run has no incidents";

@@ -1,6 +1,5 @@
 /** `--baseline` on one seed: repeats the run without faults, and says what the faults changed. */
 
-import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
 import { lossWordings } from "../../../properties/outcome/fact-text.ts";
 import { findEarlyStop } from "../../../properties/outcome/outcome.ts";
 import { getCaseLabel } from "../../../properties/results/lead.ts";
@@ -64,7 +63,7 @@ function describeDifference(result: CaseResult, baseline: CaseResult): string {
 }
 
 function countProblems(result: CaseResult): ReadonlyMap<string, number> {
-  const { writes, requests } = getCaseFacts(result);
+  const { writes, requests } = result.facts;
   const counts = new Map<string, number>();
   for (const { kind, count } of writes.losses) {
     const name = lossWordings[kind].join("s ");

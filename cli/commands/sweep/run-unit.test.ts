@@ -20,7 +20,10 @@ for (const database of databaseNames) {
       const task = { scenarios: scenarios.href, scenario: name, seed, sharedOptions: { changes } };
       const full = runScenario(scenario, { seed, settings: changes, mode: "fast", record: false });
       // A search measures no staleness, so it has no caveat about that fact.
-      const cases = full.recording.result.cases.map(({ facts: _, ...each }) => each);
+      const cases = full.recording.result.cases.map((each) => ({
+        ...each,
+        facts: { writes: each.facts.writes },
+      }));
       t.deepEqual(await runUnit(task), createSeedLine({ ...full.recording.result, cases }));
     }
   });

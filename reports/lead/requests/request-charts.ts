@@ -1,7 +1,6 @@
 /** A case's timeline. The availability, partition and loss pictures differ only in its first rows. */
 
 import { describePlaces } from "../../../properties/facts/place-names.ts";
-import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
 import { classifyCap } from "../../../properties/outcome/cap.ts";
 import { describeLoss, formatOutageLength } from "../../../properties/outcome/fact-text.ts";
 import type { NetworkSide } from "../../../properties/results/client-impact.ts";
@@ -88,9 +87,9 @@ const findLastResponse = ({ allRequests: { end, flags } }: CaseView): number =>
 type Outage = Pick<Incident, "scope" | "outage">;
 
 function buildOutageBrackets(view: CaseView, access: Access, side?: NetworkSide): Interval[] {
-  const facts = getCaseFacts(view.recording.result);
+  const { facts } = view.recording.result;
   const { incidents, outage: longest } = facts;
-  // A recording from an earlier version has only its longest outage.
+  // Without incidents, only the longest outage is known.
   const outages: readonly Outage[] =
     incidents?.filter(({ outage }) => !outage?.series) ??
     (longest ? [{ scope: {}, outage: longest }] : []);
@@ -172,7 +171,7 @@ const listSides = ({ recording }: CaseView): readonly NetworkSide[] =>
   recording.impact?.sides.filter(({ clients }) => clients.length > 0) ?? [];
 
 const getSideFacts = (view: CaseView, side: NetworkSide) =>
-  view.recording.result.facts?.sides?.filter(({ periods }) => !periods)[
+  view.recording.result.facts.sides?.filter(({ periods }) => !periods)[
     listSides(view).indexOf(side)
   ];
 
@@ -192,7 +191,7 @@ const maxLossPoints = 1_000;
 /** Returns the running total of each kind of loss. */
 function buildLossRows({ recording, span }: CaseView): Row[] {
   const { result, operations, incidentRequests } = recording;
-  const losses = result.facts?.incidents?.filter((each) => each.kind === "loss");
+  const losses = result.facts.incidents?.filter((each) => each.kind === "loss");
   return [...groupBy(losses ?? [], ({ scope }) => scope.loss!)].map(([kind, incidents]): Row => {
     const ids = incidents.flatMap(({ id }) => incidentRequests?.[id] ?? []);
     const { from, until, isUnidentified, isLowerBound } = incidents[0]!;

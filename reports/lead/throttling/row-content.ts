@@ -115,7 +115,7 @@ function nameResourceLimits(
   { result }: CaseRecording,
 ): string {
   const own = `at the ${kind === "gsi" ? "GSI" : "table"}'s limit`;
-  const names = (result.facts?.throttling ?? [])
+  const names = (result.facts.throttling ?? [])
     .filter(
       ({ resource, access, limit }) =>
         resource.kind === kind && access === direction && limit !== "partition",

@@ -99,6 +99,7 @@ export const emptyCase: CaseResult = {
   events: 0,
   virtualTime: 70_000_000,
   properties: [],
+  facts: { writes: { acknowledged: 0, checked: 0, losses: [] } },
   measures: {},
   faults: [],
   settings,

@@ -24,7 +24,7 @@ const createRecording = (
   cases,
   result: {
     tool: "quorate",
-    version: "0.1.0",
+    version: "1.2.3",
     scenario: "sample",
     question: "Does the report show what it should?",
     source: "USENIX ATC '22, §6.1 (write quorum across zones), §6.2 (wait for the old lease)",
@@ -79,6 +79,7 @@ export function sampleOutage(perSecond: number): RunRecording {
           name: "zone-outage",
           about: "a",
           summary: "zone a was down",
+          label: "zone outage",
           family: "kill",
           from: outage.failedAt,
           until: outage.zoneBackAt,

@@ -23,7 +23,7 @@ export function testCauses(
   selected: readonly Incident[],
   { seed }: Pick<CaseOptions, "seed">,
 ): readonly Incident[] {
-  const incidents = result.facts!.incidents!;
+  const incidents = result.facts.incidents!;
   const origins = groupByBand(assembled).map(([spec]) => assembled.origins!.get(spec!)!.index);
   const faults = [...origins.keys()].filter((band) => origins.indexOf(origins[band]!) === band);
   // One fault is worth a second run only for serious harm that healthy systems have too.
@@ -45,7 +45,7 @@ export function testCauses(
       const changed = assembleWithout(disabled.map((band) => origins[band]!));
       const other = runCase(chosen, name, changed, options).recording.result;
       events += Math.max(other.events, minRerunEvents);
-      return findEarlyStop(other) ? undefined : (other.facts!.incidents ?? []);
+      return findEarlyStop(other) ? undefined : (other.facts.incidents ?? []);
     } catch (error) {
       // The target of a fault may exist only after another fault.
       if (error instanceof FaultError) return undefined;

@@ -87,12 +87,12 @@ function formatTitle(
   if (fault === undefined || other !== undefined) return `How ${subject}`;
   // A takeover that had to wait for the end of the fault is not a response to it.
   if (!isSameNode && (standing[0] ?? successor).from >= fault.until)
-    return `How writes resumed after the ${fault.label ?? "fault"} ended`;
+    return `How writes resumed after the ${fault.label} ended`;
   const isLeaderHit = former !== undefined && fault.about === run.getMachine(former.role);
   const cause =
     isLeaderHit && fault.name === "crash" && !isSameNode
       ? `the ${leader} crashed`
-      : `a ${fault.label ?? "fault"}`;
+      : `a ${fault.label}`;
   return `How ${subject} after ${cause}`;
 }
 

@@ -19,7 +19,7 @@ const cases = [
     },
   },
   { name: "dynamodb, without", system: "dynamodb", measures: { lost: count(1), hits: count(100) } },
-];
+].map((each) => ({ ...each, facts: { writes: { acknowledged: 9, checked: 0, losses: [] } } }));
 
 test("a function extends a built-in answer by calling it, and the answer keeps its fields", (t) => {
   const answer = (figures: Figures) => [leaderCrash.answer({ ...figures })[0], "Mine."] as const;

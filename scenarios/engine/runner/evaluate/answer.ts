@@ -3,7 +3,6 @@
  * are the formatted metrics and facts of the cases that ran.
  */
 
-import { getCaseFacts } from "../../../../properties/facts/stored-facts.ts";
 import { measureText } from "../../../../properties/metrics/measure-text.ts";
 import { findMetricRecord } from "../../../../properties/metrics/metric-labels.ts";
 import { formatTradeOff } from "../../../../properties/outcome/cap.ts";
@@ -181,7 +180,8 @@ function renderFromFigures(parts: readonly AnswerPart[], figures: Figures): read
   });
 }
 
-type AnsweredCase = Pick<CaseResult, "name" | "system" | "measures"> & Partial<CaseResult>;
+type AnsweredCase = Pick<CaseResult, "name" | "system" | "measures" | "facts"> &
+  Partial<CaseResult>;
 
 /** Returns undefined if the scenario has no answer, or no sentence of it applies to these cases. */
 export function buildAnswer(
@@ -272,14 +272,13 @@ function createCaseFigures(answeredCase: AnsweredCase) {
     counted: (name, noun) =>
       readMetric(name).value === 0 ? `no ${noun}s` : countOf(readMetric(name).value, noun),
     value: (name) => readMetric(name).value,
-    outage: () =>
-      requireValue(describeOutages(getCaseFacts(result)) ?? "no write outage", "", "outage"),
+    outage: () => requireValue(describeOutages(result.facts) ?? "no write outage", "", "outage"),
     failover() {
-      const { outage } = getCaseFacts(result);
+      const { outage } = result.facts;
       return requireValue(outage && describePhases(outage), "");
     },
     loss() {
-      const facts = getCaseFacts(result);
+      const { facts } = result;
       const { writes } = facts;
       // The topic stays open, so that the outcome adds any increments that were applied twice.
       if (writes.losses.length === 0) return describeSurvivors(facts);
@@ -291,7 +290,7 @@ function createCaseFigures(answeredCase: AnsweredCase) {
       return cap ? formatTradeOff(cap) : "showed no trade-off";
     },
     sustainedShare() {
-      const { overloads = [] } = getCaseFacts(result);
+      const { overloads = [] } = result.facts;
       const [share] = overloads.flatMap(({ throttledShare }) => throttledShare ?? []);
       return shareText(requireValue(share, 0));
     },

@@ -285,6 +285,7 @@ export function buildResultWithoutMetrics(
 ): CaseResult {
   const { events, now } = run.simulation;
   const { verdict, properties } = caseVerdict;
+  const evidence = collectEvidence(run, history, skipped, caseVerdict);
   return {
     ...identity,
     system: run.assembled.system.name,
@@ -296,7 +297,8 @@ export function buildResultWithoutMetrics(
     measures: {},
     faults: [],
     settings: [],
-    evidence: collectEvidence(run, history, skipped, caseVerdict),
+    evidence,
+    facts: { writes: summarizeWrites({ measures: {}, properties, evidence, lost: [] }) },
   };
 }
 

@@ -17,7 +17,7 @@ export function collectClientImpact(
       .filter(({ loss }) => loss !== "overwritten" && (loss === "undone-deletes") === areDeletes)
       .map(({ invoked, completed = invoked }) => completed);
   return {
-    staleReads: (result.facts?.incidents ?? [])
+    staleReads: (result.facts.incidents ?? [])
       .filter(({ kind, scope }) => kind === "stale-reads" && scope.source === undefined)
       .flatMap(({ id }) => requests[id]!),
     lostWrites: listTimes(false),

@@ -4,7 +4,7 @@
  */
 
 import { createStatusReader, type Status } from "../../../../properties/recorders/role-status.ts";
-import type { FaultBand } from "../../../../properties/results/run-result.ts";
+import type { FaultBand, FaultInterval } from "../../../../properties/results/run-result.ts";
 import type { NamePlaces } from "../../../../sim/faults/fault-formatting.ts";
 import { type FaultSpec, getFaultEnd, getFaultKind } from "../../../../sim/faults/schedule.ts";
 import { listFaultTargets } from "../../../../sim/faults/unknown-targets.ts";
@@ -18,7 +18,7 @@ import type { NamedPlaces } from "../prepare/role-finder.ts";
 import { createPlaceNamer, type MachineTitles } from "./place-names.ts";
 
 /** Returns the periods in which faults were active. All faults heal when the workload ends. */
-export const toFaultBands = (faults: readonly Fault[], loadEnds: number): FaultBand[] =>
+export const toFaultBands = (faults: readonly Fault[], loadEnds: number): FaultInterval[] =>
   faults
     .filter(({ from }) => from < loadEnds)
     .map(({ name, about: target, from, until }) => ({
@@ -97,7 +97,7 @@ export function listBandIndexes(assembled: Assembled): readonly number[] {
  * shutdown can outlast its fault, which is mentioned if the difference is at least a second.
  */
 function describeActualRestart(
-  { name, until }: FaultBand,
+  { name, until }: FaultInterval,
   summary: string,
   restartedAt: number,
 ): Partial<FaultBand> {

@@ -144,10 +144,10 @@ export const describeUnusedFault = ({ fault, reason }: FaultEffects[number]): st
 
 /** Makes the verdict of a case unknown if it would meet the user's expectations without a fault. */
 export function guardFaultEffects(cases: readonly CaseResult[]): void {
-  const all = cases.flatMap(({ facts }) => facts?.faultEffects ?? []);
+  const all = cases.flatMap(({ facts }) => facts.faultEffects ?? []);
   for (const result of cases) {
     const { facts, properties } = result;
-    const guard = checkFaultEffects(facts?.faultEffects, all);
+    const guard = checkFaultEffects(facts.faultEffects, all);
     if (
       guard &&
       properties.some(({ name, expectation }) => expectation && name !== "serves-requests")

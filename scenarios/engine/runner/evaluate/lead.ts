@@ -5,7 +5,6 @@
  */
 
 import { getSystemChecks } from "../../../../properties/contracts/system-checks.ts";
-import { getCaseFacts } from "../../../../properties/facts/stored-facts.ts";
 import { isControlRun } from "../../../../properties/facts/violated-checks.ts";
 import { isColumnName } from "../../../../properties/outcome/case-cells.ts";
 import { describeCaseOutcome, tonesBySeverity } from "../../../../properties/outcome/outcome.ts";
@@ -84,14 +83,7 @@ export function chooseLead(
 
 /** Ranks equally severe cases by lost writes, affected requests, outage, then overload. */
 function measureHarm(result: CaseResult): readonly number[] {
-  const {
-    writes,
-    outage,
-    requests,
-    failsCapacity,
-    overloads,
-    incidents = [],
-  } = getCaseFacts(result);
+  const { writes, outage, requests, failsCapacity, overloads, incidents = [] } = result.facts;
   const delayed = incidents
     .filter(({ kind }) => kind === "outage")
     .reduce((sum, { count, unserved = 0 }) => sum + count - unserved, 0);

@@ -1,7 +1,6 @@
 /** Summarizes the result of a case in one sentence. */
 
 import type { Headline } from "../../../../properties/contracts/system-checks.ts";
-import { getCaseFacts } from "../../../../properties/facts/stored-facts.ts";
 import {
   describeLoss,
   describeOutages,
@@ -24,12 +23,17 @@ const endSentence = (text: string): string => (text.endsWith(".") ? text : `${te
 
 const nameCheck = ({ name, label }: PropertyResult): string => quoteCheckLabel(name, label);
 
-export function summarizeCase(
-  { verdict, properties }: CaseVerdict,
+export const summarizeCase = (
+  checked: CaseVerdict,
   measures: Readonly<Record<string, Measure>>,
-  headline?: Headline,
-  facts: CaseFacts = getCaseFacts({ measures, properties }),
-): string {
+  headline: Headline | undefined,
+  facts: CaseFacts,
+): string =>
+  summarizeChecks(checked) ??
+  withPlainSpaces(summarizeFacts(facts, measures, headline?.sentence?.(measures) ?? []));
+
+/** Returns undefined if every check passed and was expected to. */
+export function summarizeChecks({ verdict, properties }: CaseVerdict): string | undefined {
   const unmet = properties.find(
     (row) => expectationVerdict(row) === verdict && verdict !== "holds",
   );
@@ -51,7 +55,7 @@ export function summarizeCase(
     return `The database allows ${nameCheck(failure)} to fail, because ${failure.notGuaranteed}.`;
   if (failure !== undefined)
     return endSentence(`As expected, ${nameCheck(failure)} fails: ${failure.reason}`);
-  return withPlainSpaces(summarizeFacts(facts, measures, headline?.sentence?.(measures) ?? []));
+  return undefined;
 }
 
 function summarizeFacts(

@@ -4,7 +4,6 @@
  * scenario file lists.
  */
 
-import { getCaseFacts } from "../../../../properties/facts/stored-facts.ts";
 import { describeNoFailure } from "../../../../properties/outcome/expectations.ts";
 import {
   describeLoss,
@@ -119,7 +118,7 @@ function buildSubject({ answer }: Scenario, run: RunCases): RunResult["subject"]
 
 function explainFailover(run: RunCases): string | undefined {
   const main = run.cases[selectLeadCases(run)[0] ?? 0];
-  const outage = main && run.verdict === "holds" ? getCaseFacts(main).outage : undefined;
+  const outage = main && run.verdict === "holds" ? main.facts.outage : undefined;
   const phases = outage && describePhases(outage);
   if (phases === undefined) return undefined;
   const scope = run.cases.length === 1 ? "" : ` in the case "${getCaseLabel(run, main!)}"`;
@@ -141,7 +140,7 @@ function summarizeCases(scenario: Scenario, run: RunCases): string {
       )
       .join(" ");
   }
-  const [missed] = cases.flatMap((each) => describeMissedFaults(getCaseFacts(each)) ?? []);
+  const [missed] = cases.flatMap((each) => describeMissedFaults(each.facts) ?? []);
   const opening = missed === undefined ? "" : `${capitalize(missed)}. `;
   if (scenario.cases.every(({ column }) => column !== undefined)) {
     const sentences = cases.map((each, index) =>
@@ -213,7 +212,7 @@ function qualifyPasses(checks: readonly PropertyResult[], run: RunCases): string
 }
 
 function listWriteFindings(result: CaseResult): readonly (string | false | undefined)[] {
-  const facts = getCaseFacts(result);
+  const { facts } = result;
   const { writes } = facts;
   const hasWrites = writes.acknowledged > 0;
   return [
@@ -227,7 +226,7 @@ function listWriteFindings(result: CaseResult): readonly (string | false | undef
 
 /** For example, "mongodb:w:1 served 91 % of requests: 120 writes lost, writes unavailable for 11.5 s." */
 function describeSystem(heading: string, result: CaseResult): string {
-  const { requests } = getCaseFacts(result);
+  const { requests } = result.facts;
   const share = requests === undefined ? 0 : requests.served / requests.total;
   const [unserved] = share < 0.5 ? listUnserved(requests) : [];
   const amount = unserved && (unserved.share > 0.5 ? "most" : shareText(unserved.share));

@@ -12,7 +12,7 @@ import { worstVerdict } from "../../../../properties/results/verdict.ts";
 import { joinWithAnd } from "../../../../sim/faults/fault-formatting.ts";
 import type { CapacityOptions, CaseCapacity } from "../../case-demand.ts";
 import { createGuardResult } from "./case-verdict.ts";
-import { summarizeCase } from "./result-summary.ts";
+import { summarizeChecks } from "./result-summary.ts";
 
 const noAnswer: PropertyResult = {
   ...createGuardResult(
@@ -57,7 +57,7 @@ function addLimits(run: RunResult, limits: readonly LimitResult[]): RunResult {
       .filter((limit) => limit.caseName === each.name && limit.verdict === verdict)
       .map((limit) => {
         const prefix = run.cases.length > 1 ? `${getCaseLabel(run, each)}: ` : "";
-        return prefix + summarizeCase({ verdict, properties: [limit] }, {});
+        return prefix + summarizeChecks({ verdict, properties: [limit] })!;
       }),
   );
   const sentence = sentences.join(" ") + describeUncheckedInRun(run.cases);

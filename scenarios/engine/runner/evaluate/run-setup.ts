@@ -160,7 +160,7 @@ function describeFaults(faultsByCase: readonly (readonly FaultBand[])[]): string
   const isShared = periods.length === 1;
   // The charts name the machine that had a role.
   const describe = (fault: FaultBand) =>
-    `${(fault.summary ?? fault.name).replace(/ \(\S+-\d+\)/g, "")}${isShared ? "" : ` ${describePeriod(fault)}`}`;
+    `${fault.summary.replace(/ \(\S+-\d+\)/g, "")}${isShared ? "" : ` ${describePeriod(fault)}`}`;
   const clauses = faultsByCase.map((faults) =>
     faults.length > 2
       ? [`${countOf(faults.length, "fault")} occurred`]

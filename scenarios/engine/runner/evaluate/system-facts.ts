@@ -60,7 +60,7 @@ function relateToFaults(
   timeline?: LagTimeline,
 ): LagFacts {
   const active = faults.filter((each) => overlaps(each, lag.maxFrom, lag.maxFrom + lag.max));
-  const label = active.length > 1 ? "faults" : (active[0]?.label ?? active[0]?.name);
+  const label = active.length > 1 ? "faults" : active[0]?.label;
   if (label) return { ...lag, fault: { label, from: Math.min(...active.map(({ from }) => from)) } };
   const { ages = [], interval = 0 } = timeline ?? {};
   const lagsDuringFaults = ages.filter((age, index) =>

@@ -1,15 +1,23 @@
-/** Returns the run behind a column. Comparisons up to version 0.5.0 kept only its metrics and checks. */
+/** Restores the run behind a column. Comparisons up to version 0.5.0 kept only its metrics and checks. */
 
-import { minOutage } from "../../sim/client/outage-attempts.ts";
-import { summarizeWrites, survivalCheck } from "../facts/losses.ts";
-import { estimateStaleness } from "../facts/staleness.ts";
-import { getBounds } from "../metrics/bounds.ts";
-import type { ComparedCheck, ComparedSystem } from "../results/comparison-result.ts";
-import type { MeasuredCase, PropertyResult } from "../results/run-result.ts";
-import type { SideFacts } from "../results/table-facts.ts";
+import { summarizeWrites, survivalCheck } from "../../../properties/facts/losses.ts";
+import { getBounds } from "../../../properties/metrics/bounds.ts";
+import type {
+  ComparedCheck,
+  ComparedSystem,
+} from "../../../properties/results/comparison-result.ts";
+import type { MeasuredCase, PropertyResult } from "../../../properties/results/run-result.ts";
+import type { SideFacts } from "../../../properties/results/table-facts.ts";
+import { minOutage } from "../../../sim/client/outage-attempts.ts";
+import { addStoredDescription } from "./stored-checks.ts";
+import { estimateStaleness } from "./stored-facts.ts";
 
-export const getColumnResult = (system: ComparedSystem): MeasuredCase =>
-  system.result ?? restoreResult(system);
+/** The lower of the shares of reads and of writes that were served at the end of the network partition. */
+type StoredSide = SideFacts & { readonly finalShare?: number };
+
+export interface StoredColumn extends ComparedSystem {
+  readonly sides?: readonly StoredSide[];
+}
 
 type SavedCheck = Omit<ComparedCheck, "statement">;
 
@@ -21,22 +29,21 @@ const staleIndexReads: SavedCheck = {
   reason: "an index query missed its client's own write",
 };
 
-function restoreResult(system: ComparedSystem): MeasuredCase {
+export function restoreResult(system: StoredColumn): MeasuredCase {
   const { figures: measures, atLeast = [], evidence } = system;
-  const metrics = measures;
   const linearizability = restoreCheck({ name: "linearizable", ...system.linearizable });
   const properties = [linearizability, ...system.checks.map(restoreCheck)];
-  if (metrics.indexOwnWriteMissRate?.value) properties.push(restoreCheck(staleIndexReads));
+  if (measures.indexOwnWriteMissRate?.value) properties.push(restoreCheck(staleIndexReads));
   const [outage, minorityOutage] = ["longestOutage", "minorityOutage"].map((name) => {
-    const until = metrics[name] ? 1_000 * getBounds(metrics[name]).lower : 0;
+    const until = measures[name] ? 1_000 * getBounds(measures[name]).lower : 0;
     const isLowerBound = atLeast.includes(name);
     return until >= minOutage && { from: 0, until, ...(isLowerBound && { isLowerBound }) };
   });
-  const lost = Array(metrics.lost?.value ?? 0).fill({ loss: "missing" });
+  const lost = Array(measures.lost?.value ?? 0).fill({ loss: "missing" });
   const freshness = linearizability.notGuaranteed;
   const durability = properties.find(({ name }) => name === survivalCheck)?.notGuaranteed;
   const counts = evidence && { evidence };
-  const staleness = estimateStaleness(metrics);
+  const staleness = estimateStaleness(measures);
   return {
     verdict: system.broken.length > 0 ? "broken" : "holds",
     properties,
@@ -48,23 +55,21 @@ function restoreResult(system: ComparedSystem): MeasuredCase {
       ...(minorityOutage && { minorityOutage }),
       ...(!outage && atLeast.includes("longestOutage") && { endsInOutage: true }),
       ...(staleness && { staleness }),
-      sides: (system.sides ?? []).flatMap((side) =>
-        "places" in side ? restoreSide(side as SideFacts) : [],
-      ),
+      sides: (system.sides ?? []).flatMap((side) => (side.places ? restoreSide(side) : [])),
       notGuaranteed: { ...(freshness && { freshness }), ...(durability && { durability }) },
     },
   };
 }
 
 /** Keeps the label that version 0.5.0 gave, because it saved no read outages. */
-const restoreSide = (side: SideFacts): SideFacts =>
-  side.finalShare === undefined ? side : { ...side, isAvailable: side.finalShare >= 0.95 };
+const restoreSide = ({ finalShare, ...side }: StoredSide): SideFacts =>
+  finalShare === undefined ? side : { ...side, isAvailable: finalShare >= 0.95 };
 
 function restoreCheck(check: SavedCheck): PropertyResult {
   const { verdict, result } = check;
   const notGuaranteed =
     check.notGuaranteed ?? (result ? undefined : "the comparison did not record a guarantee");
-  return {
+  return addStoredDescription({
     ...noDescription,
     ...check,
     ...(notGuaranteed && { notGuaranteed }),
@@ -75,5 +80,5 @@ function restoreCheck(check: SavedCheck): PropertyResult {
     at: undefined,
     operations: [],
     order: [],
-  };
+  });
 }

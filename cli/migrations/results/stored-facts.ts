@@ -1,24 +1,25 @@
-/**
- * Returns the facts of any result. Releases 0.1.0 and 0.2.0 stored only metrics, so their facts are
- * estimated from those.
- */
+/** Releases 0.1.0 and 0.2.0 stored only metrics, so their facts are estimated from those. */
 
-import { minOutage } from "../../sim/client/outage-attempts.ts";
-import { classifyFailure } from "../../sim/client/request-classes.ts";
-import { minSlowdown } from "../metrics/outage-list.ts";
-import type { CaseFacts, FailureCount, RequestFacts } from "../results/case-facts.ts";
-import type { LossKind, OutageFacts } from "../results/incident.ts";
-import type { Measures } from "../results/measure.ts";
-import { listOldNames, toStandardMetric } from "../results/metric-aliases.ts";
-import type { CaseResult } from "../results/run-result.ts";
-import { summarizeWrites } from "./losses.ts";
-import { estimateStaleness } from "./staleness.ts";
+import { summarizeWrites } from "../../../properties/facts/losses.ts";
+import { staleCauses } from "../../../properties/facts/staleness.ts";
+import { minSlowdown } from "../../../properties/metrics/outage-list.ts";
+import type {
+  CaseFacts,
+  FailureCount,
+  RequestFacts,
+  StalenessFacts,
+} from "../../../properties/results/case-facts.ts";
+import type { LossKind, OutageFacts } from "../../../properties/results/incident.ts";
+import type { Measures } from "../../../properties/results/measure.ts";
+import { listOldNames } from "../../../properties/results/metric-aliases.ts";
+import type { CaseResult } from "../../../properties/results/run-result.ts";
+import { minOutage } from "../../../sim/client/outage-attempts.ts";
+import { classifyFailure } from "../../../sim/client/request-classes.ts";
 
-type StoredCase = Pick<CaseResult, "facts" | "measures" | "properties" | "evidence">;
+type StoredCase = Pick<CaseResult, "measures" | "properties" | "evidence">;
 
-export function getCaseFacts(result: StoredCase): CaseFacts {
-  if (result.facts !== undefined) return result.facts;
-  const metrics = getMetrics(result);
+export function estimateFacts(result: StoredCase): CaseFacts {
+  const metrics = result.measures;
   const requests = estimateRequests(metrics);
   const outage = estimateOutage(result, requests?.failures ?? []);
   const staleness = estimateStaleness(metrics);
@@ -32,7 +33,7 @@ export function getCaseFacts(result: StoredCase): CaseFacts {
 
 function estimateWrites(result: StoredCase): CaseFacts["writes"] {
   const { properties } = result;
-  const metrics = getMetrics(result);
+  const metrics = result.measures;
   // These releases mistook the rows that a server-side job deleted for lost writes.
   if (metrics.rowsDeletedByJobs?.value)
     return { ...summarizeWrites({ ...result, lost: [] }), checked: 0, losses: [] };
@@ -86,7 +87,7 @@ function estimateOutage(
   result: StoredCase,
   failures: readonly FailureCount[],
 ): OutageFacts | undefined {
-  const read = (name: string): number => getMetrics(result)[name]?.value ?? 0;
+  const read = (name: string): number => result.measures[name]?.value ?? 0;
   const readIfFaulted = (name: string): number => (result.evidence?.faults ? read(name) : 0);
   const count = (cause: FailureCount["cause"]): number =>
     failures.reduce((sum, each) => sum + (each.cause === cause ? each.count : 0), 0);
@@ -116,5 +117,12 @@ function estimateOutage(
   return { from, until, ...(read("unfinishedOutages") > 0 && { isUnfinished: true }) };
 }
 
-const getMetrics = ({ measures }: { readonly measures: Measures }) =>
-  Object.fromEntries(Object.entries(measures).map(([name, it]) => [toStandardMetric(name), it]));
+export function estimateStaleness({
+  staleReads,
+  staleEventualReadShare,
+}: Measures): StalenessFacts | undefined {
+  if (staleEventualReadShare === undefined)
+    return staleReads && { share: staleReads.value, reads: "all" };
+  const share = staleEventualReadShare.value;
+  return { share, reads: "eventual", ...(share > 0 && { cause: staleCauses.replica }) };
+}

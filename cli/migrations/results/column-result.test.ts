@@ -1,10 +1,17 @@
-import { like, testRule } from "../metrics/rule-table.test-helper.ts";
-import type { ComparedSystem } from "../results/comparison-result.ts";
-import { check, createCase, evidence, side, span, stale } from "./cases.test-helper.ts";
-import { getColumnResult } from "./column-result.ts";
+import { like, testRule } from "../../../properties/metrics/rule-table.test-helper.ts";
+import {
+  check,
+  createCase,
+  evidence,
+  side,
+  span,
+  stale,
+} from "../../../properties/outcome/cases.test-helper.ts";
+import type { ComparedSystem } from "../../../properties/results/comparison-result.ts";
+import { restoreResult } from "./column-result.ts";
 
 const restore = (rest: object) =>
-  getColumnResult({
+  restoreResult({
     figures: {},
     linearizable: { verdict: "holds", reason: "" },
     checks: [],
@@ -14,8 +21,7 @@ const restore = (rest: object) =>
 const saved = (metrics: Record<string, number>) => ({ figures: createCase({ metrics }).measures });
 const unrecorded = "the comparison did not record a guarantee";
 
-testRule("a column keeps its run, or gets a verdict and checks from what was saved", restore, [
-  [{ result: createCase({}) }, createCase({})],
+testRule("a column gets a verdict and checks from what was saved", restore, [
   [{}, like({ verdict: "holds" })],
   [{ broken: ["durability"] }, like({ verdict: "broken" })],
   [
@@ -68,8 +74,8 @@ testRule("facts are estimated from the saved metrics", (rest: object) => restore
       sides: [
         {},
         side("half", "a"),
-        side("half", "b", { finalShare: 0.95 }),
-        side("half", "c", { finalShare: 0.94 }),
+        { ...side("half", "b"), finalShare: 0.95 },
+        { ...side("half", "c"), finalShare: 0.94 },
       ],
     },
     like({ sides: [{ isAvailable: undefined }, { isAvailable: true }, { isAvailable: false }] }),
@@ -78,7 +84,7 @@ testRule("facts are estimated from the saved metrics", (rest: object) => restore
 
 testRule(
   "writes come from the saved evidence and the count of lost ones",
-  (rest: object) => restore(rest).facts!.writes,
+  (rest: object) => restore(rest).facts.writes,
   [
     [{ evidence: evidence() }, { acknowledged: 30, checked: 20, losses: [] }],
     [saved({ lost: 2 }), like({ losses: [{ kind: "missing", count: 2 }] })],

@@ -1,7 +1,7 @@
 /** Describes the main checks in results that versions 0.1.0 and 0.2.0 stored, which have only names. */
 
-import type { PropertyResult } from "../results/run-result.ts";
-import type { CheckAspect } from "../results/verdict.ts";
+import type { PropertyResult } from "../../../properties/results/run-result.ts";
+import type { CheckAspect } from "../../../properties/results/verdict.ts";
 
 const descriptions: readonly (readonly [name: RegExp, aspect: CheckAspect, violation: string])[] = [
   [/^acknowledged-writes-survive$|-customers-writes-stay$/, "loss", "writes lost"],

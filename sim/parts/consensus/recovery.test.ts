@@ -49,5 +49,6 @@ test("a follower stops relying on node heartbeats when its leader asks to recove
   t.is(state.leader, b);
   const { sent } = does((context) => onGroupMessage(context, b, { kind: "recover" }));
   t.is(state.leader, undefined);
-  t.like(sent, [{ to: b, ...answer(65) }]);
+  const membership = { lsn: 0, members: state.members, roster: state.roster };
+  t.deepEqual(sent, [{ to: b, ...answer(65), membership }]);
 });

@@ -127,7 +127,7 @@ test("a batching window gathers more than one response", (t) => {
   t.true(metrics.streamLagP99! < 7_000, `${metrics.streamLagP99}`);
 });
 
-for (const changes of [{ "client.sdk": "botocore-1.43" }, { "client.adaptive": "on" }]) {
+for (const changes of [{ "client.sdk": "botocore-1.43" }, { "client.adaptiveRetryMode": "on" }]) {
   test(`retries go on after the workload ends, with ${Object.values(changes)} [check]`, (t) => {
     const burst = { from: 40, to: 40, length: seconds(2) };
     const outcome = (length: number) => {

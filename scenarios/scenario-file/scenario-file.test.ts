@@ -67,12 +67,12 @@ test("every key reaches the systems that it applies to", async (t) => {
   const [cassandra, mongodb] = cases.map(({ system }) => getSettingValues(system));
   t.like(cassandra, {
     zoneMapping: "data-centers",
-    replication: "east:2,west:1,south:1",
-    writes: "EACH_QUORUM",
+    dataCenterReplication: "east:2,west:1,south:1",
+    writeConsistency: "EACH_QUORUM",
     gcGrace: "1min",
   });
   t.like(mongodb, {
-    writes: "w:1",
+    writeConcern: "w:1",
     electionTimeout: "5s",
     priorities: "storage-east-1:2,west:0.5",
     arbiters: "storage-east-3",

@@ -8,7 +8,7 @@ import { ms } from "../kernel/time.ts";
 function reads(sockets: string) {
   const rate = [{ from: 3_000, to: 3_000 }];
   const load = { rate, writes: 0, clients: 1, length: ms(300) };
-  const changes = { "client.sockets": sockets };
+  const changes = { "client.maxConnections": sockets };
   const options = { seed: 1, settings: changes, mode: "fast", record: false } as const;
   const { measures } = runScenario(applyWorkloadOverrides(myTable, load), options).recording.result
     .cases[0]!;

@@ -205,7 +205,10 @@ test("--set goes to one database by prefix, or to all that have the setting", as
 
 test("a setting that reaches no column, or contradicts one, is rejected", async (t) => {
   const cases = [
-    ["hintz=off", /no compared system has the setting "hintz": did you mean hintedHandoff\?/],
+    [
+      "hintedHandof=off",
+      /no compared system has the setting "hintedHandof": did you mean hintedHandoff\?/,
+    ],
     ["cassandra.leaderLockTtl=5s", /cassandra has no setting "leaderLockTtl"/],
     ["casandra.hintedHandoff=off", /unknown system "casandra" .* did you mean cassandra\?/],
     ["mysql.leaderLockTtl=5s", /refers to mysql, which is not being compared/],

@@ -74,7 +74,7 @@ for (const listed of ["dynamodb", "cassandra"]) {
     t.is(cassandra.writeAvailabilityMinority, 0);
     t.true(cassandra.writeLatencyP50 > 70);
     t.deepEqual(cassandra.setup.machines, { "us-east-1": 1, "us-west-2": 1, "eu-west-1": 1 });
-    t.false("client.sockets" in cassandra.setup.settings);
+    t.false("client.maxConnections" in cassandra.setup.settings);
     t.not(question, regions.question);
   });
 }

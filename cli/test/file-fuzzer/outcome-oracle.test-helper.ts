@@ -3,6 +3,7 @@
 import type { LossKind } from "../../../properties/results/incident.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
 import { parseScenario } from "../../../scenarios/scenario-file/scenario-file.ts";
+import { toStandardSpec } from "../../../scenarios/systems/registry/databases.ts";
 import { type FileData, formatFile } from "./file-data.test-helper.ts";
 import type { CaseRun, FileRun } from "./file-run.test-helper.ts";
 
@@ -73,7 +74,8 @@ export async function* checkOutcome({ file, cases, rerun }: FileRun) {
   const systems = file.systems.map((each: FileData) =>
     omitted.some(
       ({ name }) =>
-        name === (each.label ? `${each.system} (${each.label})` : (each.system ?? each)),
+        name ===
+        toStandardSpec(each.label ? `${each.system} (${each.label})` : (each.system ?? each)),
     )
       ? each
       : { ...(each.system ? each : { system: each }), expect: remaining.shift() },

@@ -1,6 +1,10 @@
 /** Draws the systems of a generated file, and the keys whose values depend on them. */
 
-import { findListedSystem, listedSystems } from "../../../scenarios/systems/registry/databases.ts";
+import {
+  findListedSystem,
+  listedSystems,
+  toStandardSpec,
+} from "../../../scenarios/systems/registry/databases.ts";
 import type { Draw } from "./draw.test-helper.ts";
 import {
   type FileData,
@@ -19,7 +23,9 @@ export function drawSystems(draw: Draw, among?: readonly string[]): unknown[] {
     const { name, aliases = {} } = draw.pick(listedSystems);
     return draw.pick([name, ...Object.keys(aliases)]);
   });
-  return [...new Set(names)].flatMap((name): unknown[] => {
+  // A system may be listed only once, under any of its spellings.
+  const distinct = new Map(names.map((name) => [toStandardSpec(name), name]));
+  return [...distinct.values()].flatMap((name): unknown[] => {
     const { levels = [], allLevels = levels } = findListedSystem(name)!;
     // DynamoDB's only levels are those of `workload.reads`.
     const hasLevel = name !== "dynamodb" && draw.chance(0.6);

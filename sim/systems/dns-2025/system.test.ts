@@ -14,7 +14,8 @@ test("settings and bugs are parsed from strings, and invalid ones are rejected w
   t.is(value("bug"), "age-from-the-newest-plan");
   t.throws(() => system.with({ remedy: "hope" }), {
     instanceOf: RangeError,
-    message: 'invalid value "hope" for setting remedy: expected one of none, compare-and-set',
+    message:
+      'invalid value "hope" for setting recordUpdateCheck: expected one of none, compare-and-set',
   });
 });
 

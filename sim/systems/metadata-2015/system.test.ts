@@ -19,9 +19,9 @@ test("settings and bugs can be given as text", (t) => {
 
 test("unknown names and invalid values are rejected with an explanation", (t) => {
   const system = metadata2015();
-  t.throws(() => system.with({ timeLimits: "8s" }), {
+  t.throws(() => system.with({ membershipRequestTimeouts: "8s" }), {
     instanceOf: RangeError,
-    message: 'unknown setting "timeLimits": did you mean membershipRequestTimeout?',
+    message: 'unknown setting "membershipRequestTimeouts": did you mean membershipRequestTimeout?',
   });
   t.throws(() => system.with({ bug: "lease-from-reciept" }), {
     message: 'unknown bug "lease-from-reciept": did you mean lease-from-receipt?',

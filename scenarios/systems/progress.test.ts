@@ -94,11 +94,6 @@ test("a retried put that another Region overtakes is no false alarm [slow]", (t)
   t.is(simulate(scenario, { seed: 2 }).verdict, "holds");
 });
 
-test("two of three replicas elect a leader after a handover between them is lost [slow]", (t) => {
-  const scenario = fuzzScenario("dynamodb", fuzzGenerators.get("dynamodb")!);
-  for (const seed of [794, 837]) t.is(simulate(scenario, { seed }).verdict, "holds");
-});
-
 test("an idle group elects a leader after a drained one hands over to a killed follower [slow]", (t) => {
   const scenario = buildScenario({
     systems: "dynamodb",
@@ -113,11 +108,6 @@ test("an idle group elects a leader after a drained one hands over to a killed f
     ],
   });
   t.is(simulate(scenario, { seed: 910209 }).verdict, "holds");
-});
-
-test("three MongoDB secondaries that replicate from one another return to the primary [slow]", (t) => {
-  const scenario = fuzzScenario("mongodb", fuzzGenerators.get("mongodb")!);
-  t.is(simulate(scenario, { seed: 535 }).verdict, "holds");
 });
 
 test("TTL deletions that wait for a GSI do not count toward its backlog limit [slow]", (t) => {

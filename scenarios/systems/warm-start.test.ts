@@ -28,13 +28,18 @@ interface Experiment {
   readonly system: keyof typeof faultLengths;
   readonly fault: string;
   readonly settings?: object;
+  readonly warmStart?: boolean;
 }
 
-async function runSeeds({ system, fault, settings = {} }: Experiment, start: number) {
+async function runSeeds(
+  { system, fault, settings = {}, warmStart = true }: Experiment,
+  start: number,
+) {
   const length = faultLengths[system];
   const file = {
     systems: [system],
     settings,
+    topology: { warmStart },
     workload: { rate: "4/s", writes: "75%", keys: 20 },
     faults: [{ at: `${start}s`, [fault]: "leader:key-0", for: `${length}s` }],
     duration: `${start + length + 1}s`,
@@ -71,3 +76,7 @@ test.serial(
     t.deepEqual(await listChanges({ system: "postgres", fault: "crash", settings }), []);
   },
 );
+
+test.serial("the comparison detects a cold start [slow]", async (t) => {
+  t.notDeepEqual(await listChanges({ system: "postgres", fault: "crash", warmStart: false }), []);
+});

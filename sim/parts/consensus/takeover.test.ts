@@ -1,7 +1,9 @@
 import test from "ava";
 import type { Address } from "../../kernel/role.ts";
+import { seconds } from "../../kernel/time.ts";
 import { type Ballot, noBallot } from "../replication/ballot.ts";
 import { type Lsn, recordsBetween } from "../replication/replicated-log.ts";
+import { onAskTimeout, onDetect } from "./detection.ts";
 import { onPromised, requestPromises, startElection } from "./election.ts";
 import type { Entry } from "./entry.ts";
 import { beginHandOver } from "./hand-over.ts";
@@ -81,4 +83,26 @@ test("a leader picks another successor after one has ignored its handover", (t) 
     return does(beginHandOver).sent[0]?.to;
   });
   t.deepEqual(successors, [b, c]);
+});
+
+/** Returns a former leader that takes `b` for its successor, although `b` missed the handover. */
+function loseHandOver() {
+  const former = member();
+  former.leads(64);
+  Object.assign(former.state, { role: "follower", leader: b });
+  const listAsked = () => former.does(onDetect, seconds(60)).sent.map(({ to }) => to);
+  return { ...former, listAsked };
+}
+
+test("a former leader whose pre-vote got no majority also asks its successor", (t) => {
+  const { does, listAsked } = loseHandOver();
+  t.deepEqual(listAsked(), [c]);
+  does(onAskTimeout, seconds(60));
+  t.deepEqual(listAsked(), [b, c]);
+});
+
+test("a drained leader contacts all its peers if its successor stays silent", (t) => {
+  const { state, listAsked } = loseHandOver();
+  state.draining = true;
+  t.deepEqual(listAsked(), [b, c]);
 });

@@ -1,5 +1,6 @@
 import test from "ava";
 import leaderCrash from "../scenarios/catalog/generated/leader-crash.generated.ts";
+import { version } from "../scenarios/engine/runner/version.ts";
 import * as aws from "./aws.ts";
 import * as main from "./index.ts";
 import * as tools from "./tools.ts";
@@ -80,8 +81,8 @@ const samples: Readonly<Record<string, readonly [option: string, ...before: unkn
   readMetrics: ["indexes", ""],
   readRequestLog: ["tolerance", []],
   relational: ["witnesses"],
-  renderComparison: ["navigation", undefined, ""],
-  renderReport: ["reportOnly", undefined],
+  renderComparison: ["navigation", { version }, ""],
+  renderReport: ["reportOnly", { result: { version } }],
   reordering: ["delay"],
   restart: ["machine"],
   runScenario: ["record", leaderCrash],

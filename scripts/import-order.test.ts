@@ -82,7 +82,7 @@ test("the import check fails on a cycle between two folders, and on an unlisted 
     process.execPath,
     [
       resolve("node_modules/.bin/depcruise"),
-      ...["--config", resolve(".dependency-cruiser.cjs"), ...Object.keys(importOrder)],
+      ...["--config", resolve(".dependency-cruiser.cjs"), "api", ...Object.keys(importOrder)],
     ],
     { cwd: project, encoding: "utf8", env: { ...process.env, NO_COLOR: "1" } },
   );

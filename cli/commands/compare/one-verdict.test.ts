@@ -8,6 +8,7 @@ import type { Scorecard } from "../../../properties/outcome/scorecard.ts";
 import { renderComparison } from "../../../reports/comparison/page.ts";
 import { createScorecard } from "../../../reports/comparison/scorecard.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
+import { migrateComparison } from "../../migrations/results/comparison.ts";
 import { type FileRun, runFile } from "../../test/file-fuzzer/file-run.test-helper.ts";
 import { checkSameVerdict } from "../../test/file-fuzzer/same-verdict-oracle.test-helper.ts";
 
@@ -208,7 +209,7 @@ test("the conclusion of a comparison states only the problems in its cells [chec
 
 test("a comparison that 0.5.0 saved still renders, with its findings [check]", (t) => {
   const file = new URL("../../test/released/0.5.0/comparison.json.gz", import.meta.url);
-  const comparison = JSON.parse(gunzipSync(readFileSync(file)).toString());
+  const comparison = migrateComparison(JSON.parse(gunzipSync(readFileSync(file)).toString()));
   const scorecard = createScorecard(comparison);
   t.deepEqual(
     scorecard.rows.map(({ name }) => name),

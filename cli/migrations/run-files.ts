@@ -2,9 +2,13 @@
 
 import { noImpact, warnIgnored } from "../../scenarios/inputs/tables/notes.ts";
 import type { UserTable } from "../tables/stored-table.ts";
-import { toStandardCase } from "./case-names.ts";
 import { isWrittenBefore, type Versioned, withReleaseCommit } from "./releases.ts";
-import { hasOldNames, migrateCheckName, migrateScenarioName } from "./stored-names.ts";
+import {
+  createCaseMigration,
+  hasOldNames,
+  migrateCheckName,
+  migrateScenarioName,
+} from "./stored-names.ts";
 
 interface StoredFile extends Versioned {
   readonly scenario: string;
@@ -25,9 +29,10 @@ interface StoredShrunkRun extends StoredFile {
 
 export function migrateRunFile<Run extends StoredRun>(run: Run): Run {
   if (!hasOldNames(run)) return run;
+  const migrateCase = createCaseMigration(run);
   return {
     ...migrateSharedFields(run),
-    cases: run.cases.map((each) => ({ ...each, name: toStandardCase(run.scenario, each.name) })),
+    cases: run.cases.map((each) => ({ ...each, name: migrateCase(each.name) })),
   };
 }
 
@@ -36,7 +41,7 @@ export function migrateShrunkFile<File extends StoredShrunkRun>(file: File): Fil
   const { scenario, breaks, faults, operations } = file;
   return {
     ...migrateSharedFields(file),
-    case: toStandardCase(scenario, file.case),
+    case: createCaseMigration(file)(file.case),
     breaks: { ...breaks, property: migrateCheckName(scenario, breaks.property) },
     // Releases up to 0.2.0 stored no timeline.
     timeline: file.timeline ?? [...faults, ...operations].flatMap(({ says }) => says ?? []),
@@ -46,7 +51,7 @@ export function migrateShrunkFile<File extends StoredShrunkRun>(file: File): Fil
 const migrateSharedFields = <File extends StoredFile>(file: File): File => ({
   ...withReleaseCommit(file),
   scenario: migrateScenarioName(file, file.scenario),
-  ...(isWrittenBefore(file, "0.2.0") && { hasStateFingerprint: true }),
+  ...(file.version === "0.1.0" && { hasStateFingerprint: true }),
   ...(file.table && isWrittenBefore(file, "0.4.0") && { table: restoreWarnings(file.table) }),
 });
 

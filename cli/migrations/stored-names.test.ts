@@ -41,6 +41,17 @@ test("the cases of this version are not converted", (t) => {
   t.is(createCaseMigration({ version: "0.10.0", scenario: "billing" })(name), name);
 });
 
+test("a relational case is named after its engine", (t) => {
+  for (const [run, standard] of [
+    [{ scenario: "own.yaml" }, "postgres, on"],
+    [{ scenario: "fuzz:relational", inputs: { drawn: [["engine=mysql"]] } }, "mysql, on"],
+    [{ scenario: "own.yaml@mysql:on" }, "mysql, on"],
+    [{ scenario: "own.yaml", changes: { engine: "mysql" } }, "mysql, on"],
+    [{ scenario: "own.yaml", inputs: { text: "settings: { engine: mysql }" } }, "mysql, on"],
+  ] as const)
+    t.is(createCaseMigration({ version: "0.9.0", ...run })("relational, on"), standard);
+});
+
 // `replay --write-files` puts a history with the present names next to an old config.json.
 test("no present name of a case is the old name of another", (t) => {
   for (const names of Object.values(caseAliases))

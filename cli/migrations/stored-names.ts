@@ -1,6 +1,6 @@
 /**
- * Converts the names in the files of releases up to 0.9.0. Settings are left as they were typed,
- * because an old name depends on the system. `loadStoredScenario` translates them.
+ * Converts the names in the files of releases up to 0.9.0. The old name of a setting depends on the
+ * system, so `loadStoredScenario` translates those as it does any input.
  */
 
 import { toStandardCheck } from "../../properties/results/check-aliases.ts";
@@ -24,12 +24,24 @@ export function migrateScenarioName(file: Versioned, name: string): string {
 export const migrateCheckName = (scenario: string, name: string): string =>
   toStandardQuotedCase(scenario, name).replace(/^[^"]+/, toStandardCheck);
 
-/** Returns the function that converts the case names in the history and the trace of a run. */
-export function createCaseMigration({
-  version,
-  scenario,
-}: Readonly<Record<string, unknown>>): (name: string) => string {
-  const isOld =
-    typeof version === "string" && typeof scenario === "string" && hasOldNames({ version });
-  return (name) => (isOld ? toStandardCase(scenario, name) : name);
+interface CaseOrigin extends Versioned {
+  readonly scenario: string;
+  readonly changes?: Readonly<Record<string, string>>;
+  readonly inputs?: { readonly text?: string; readonly drawn?: unknown };
+}
+
+/** Returns the function that converts the case names of a run. */
+export function createCaseMigration(run: CaseOrigin): (name: string) => string {
+  if (!hasOldNames(run)) return (name) => name;
+  const engine = findEngine(run);
+  return (name) => toStandardCase(run.scenario, name, /postgres/i.test(name) ? undefined : engine);
+}
+
+/** A case of either engine was named "relational". Undefined leaves the choice to the case's name. */
+function findEngine({ scenario, changes, inputs }: CaseOrigin): string | undefined {
+  if (/"engine=mysql"/.test(JSON.stringify(inputs?.drawn ?? ""))) return "mysql";
+  const source = splitSystemSuffix(scenario).system ?? `${scenario} ${inputs?.text}`;
+  return (
+    changes?.engine ?? (/mysql/i.test(source) && !/postgres/i.test(source) ? "mysql" : undefined)
+  );
 }

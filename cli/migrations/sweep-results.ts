@@ -1,13 +1,19 @@
 /** Converts the `results.jsonl` of earlier releases. */
 
-import type { CaseSample } from "../../properties/results/study-result.ts";
+import type { CaseSample, SeedEvidence } from "../../properties/results/study-result.ts";
 import type { SweepPlan } from "../commands/sweep/plan.ts";
 import { type CaseProperty, compactLine, type SeedLine } from "../commands/sweep/seed-line.ts";
-import { toStandardCase } from "./case-names.ts";
+import { toStandardCase, toStandardSystem } from "./case-names.ts";
 import { upgradeCellRun } from "./matrix-runs.ts";
 import type { Versioned } from "./releases.ts";
+import { migrateFacts } from "./results/case-result.ts";
 import { renameCheck, renameEvidence, renameUnchecked } from "./results/names.ts";
-import { hasOldNames, migrateCheckName, migrateScenarioName } from "./stored-names.ts";
+import {
+  createCaseMigration,
+  hasOldNames,
+  migrateCheckName,
+  migrateScenarioName,
+} from "./stored-names.ts";
 
 interface StoredResults<Head> {
   readonly head: Head;
@@ -37,15 +43,22 @@ export function migrateSweepHeader<Head extends SweepPlan & Versioned>(head: Hea
 }
 
 function migrateLine(head: SweepPlan & Versioned, line: SeedLine): SeedLine {
-  const { scenario, sometimes, evidence, samples, campaign, variant } = line;
+  const { scenario, sometimes, evidence, samples, campaign, variant, facts } = line;
+  const changes = { ...head.manner.changes, ...variant?.values };
+  const migrateByOptions = createCaseMigration({ version: head.version, scenario, changes });
+  // A sweep does not store its files, but the setup of a sample names the engine.
+  const migrateCase = (name: string): string =>
+    /^MySQL/.test(samples?.find((each) => each.case === name)?.setup?.database ?? "")
+      ? toStandardCase(scenario, name, "mysql")
+      : migrateByOptions(name);
   const migrateChecks = <Check extends CaseProperty>(checks: readonly Check[]) =>
     checks.map((each) => ({
       ...each,
-      case: toStandardCase(scenario, each.case),
+      case: migrateCase(each.case),
       property: migrateCheckName(scenario, each.property),
     }));
   const cases = campaign?.cases.map(({ name, properties }) => ({
-    name: toStandardCase(scenario, name),
+    name: migrateCase(name),
     properties: properties.map(renameCheck(scenario)),
   }));
   const cell = variant && head.matrix?.cells[variant.index];
@@ -59,19 +72,44 @@ function migrateLine(head: SweepPlan & Versioned, line: SeedLine): SeedLine {
     unknown: migrateChecks(line.unknown),
     shown: migrateChecks(line.shown),
     idle: migrateChecks(line.idle),
+    ...(facts && { facts: migrateFacts(facts) }),
     ...(sometimes && { sometimes: migrateChecks(sometimes) }),
-    ...(evidence && { evidence: renameEvidence(scenario)(evidence) }),
-    ...(samples && { samples: samples.map((each) => migrateSample(scenario, each)) }),
+    ...(evidence && { evidence: migrateEvidence(scenario, evidence, migrateCase) }),
+    ...(samples && { samples: samples.map((each) => migrateSample(each, migrateCase)) }),
     ...(cases && { campaign: { ...campaign, cases } }),
   };
 }
 
+function migrateEvidence(
+  scenario: string,
+  evidence: SeedEvidence,
+  migrateCase: (name: string) => string,
+): SeedEvidence {
+  // With several cases, the check of a caveat is followed by its case in parentheses.
+  const migrateSuffix = (name: string): string =>
+    name.replace(/(?<= \()[^()]+(?=\)$)/, (old) => migrateCase(old));
+  const caveats = evidence.caveats?.map((each) => ({
+    ...each,
+    name: migrateSuffix(each.name).replace(/^.+?(?= \(|$)/, (name) =>
+      migrateCheckName(scenario, name),
+    ),
+    ...(each.label && { label: migrateSuffix(each.label) }),
+  }));
+  return { ...renameEvidence(scenario)(evidence), ...(caveats && { caveats }) };
+}
+
 /** Samples have always had the standard names of metrics. */
-function migrateSample(scenario: string, sample: CaseSample): CaseSample {
-  const mergedCases = sample.mergedCases?.map((name) => toStandardCase(scenario, name));
+function migrateSample(sample: CaseSample, migrateCase: (name: string) => string): CaseSample {
+  const name = migrateCase(sample.case);
+  const system = sample.system && toStandardSystem(sample.system, name.split(", ")[0]);
+  const label = system && sample.label?.replace(/^relational(?=:|$)/, system);
+  const mergedCases = sample.mergedCases?.map(migrateCase);
   return {
     ...sample,
-    case: toStandardCase(scenario, sample.case),
+    case: name,
+    ...(sample.facts && { facts: migrateFacts(sample.facts) }),
+    ...(system && { system }),
+    ...(label && { label }),
     ...(mergedCases && { mergedCases }),
   };
 }

@@ -49,7 +49,7 @@ export function createFolder(t: ExecutionContext) {
       user.type(...line.split(" "), "--jobs", "1", "--out", out),
     readAll: (folder = "o") =>
       Object.fromEntries(list(folder).map((name) => [name, read(join(folder, name))])),
-    /** Leaves the folder as an earlier release did. */
+    /** Leaves the folder without a record of its files. */
     removeRecords() {
       for (const name of listAll("o").filter((each) => each.includes(".quorate-")))
         rmSync(path(join("o", name)));

@@ -71,7 +71,7 @@ test("replay loads and names code outside the folder", async (t) => {
   send("got/run.json", { scenario: "other/x.mjs" });
   t.regex(
     (await type("replay got/run.json")).err,
-    /^quorate: note: loading the code in other\/x\.mjs/,
+    /^quorate: note: loading the code in other\/x\.mjs/m,
   );
   t.true(hasRun());
 });

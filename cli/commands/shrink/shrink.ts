@@ -5,6 +5,7 @@ import { describeUnchecked } from "../../../properties/outcome/unchecked-expecta
 import { resolveName } from "../../../properties/results/check-aliases.ts";
 import { quoteCheckLabel } from "../../../properties/results/lead.ts";
 import { prepare } from "../../../scenarios/engine/runner/prepare/prepare.ts";
+import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
 import { findScenario, previewFile } from "../../catalog/catalog.ts";
 import { type SystemFlag, withSystemSuffix } from "../../catalog/system-suffix.ts";
@@ -13,7 +14,7 @@ import { getLoadOptions } from "../../options/parameter-flag.ts";
 import { applyScenarioOptions } from "../../options/scenario-options.ts";
 import { sdkOption } from "../../options/sdk-flag.ts";
 import { chooseRunSeed } from "../../options/seed.ts";
-import { collect } from "../../options/settings.ts";
+import { collect, resolveChanges } from "../../options/settings.ts";
 import { systemOption } from "../../options/system-flag.ts";
 import { validateRun } from "../../options/validate-run.ts";
 import { withLoadFlags } from "../../options/workload/load-flags.ts";
@@ -38,7 +39,7 @@ import { listCaseNames } from "../export/content.ts";
 import { locateScenario } from "../replay/run-sources.ts";
 import { readStoredArgument, scenarioOption } from "../replay/stored-argument.ts";
 import {
-  loadStoredScenario,
+  noteOtherVersion,
   rejectUnrepeatable,
   withVersionAdvice,
 } from "../replay/stored-version.ts";
@@ -135,14 +136,22 @@ async function readTask(io: Io, name: string, flags: Flags, command: Command): P
   const { run } = stored;
   if (run.workload !== undefined)
     throw new UsageError(`cannot shrink ${name}: shrink does not support a run with --workload`);
-  const loaded = await rejectUnrepeatable(run, () => loadStoredScenario(io, run, stored));
-  return {
-    ...locateScenario(io, run, stored),
-    seed: run.seed,
-    sharedOptions: loaded.stored,
-    origin: run,
-  };
+  noteOtherVersion(io, run);
+  const source = locateScenario(io, run, stored);
+  const sharedOptions = await rejectUnrepeatable(run, async () => {
+    const { directory, scenario, inputs } = source;
+    const previewIo = { scenarios: io.scenarios, directory };
+    const preview = await findScenario(previewIo, scenario, { ...run, ...inputs });
+    const options = { ...run, changes: resolveChanges(run.changes, preview) };
+    validateOptions(preview, options);
+    return options;
+  });
+  return { ...source, seed: run.seed, sharedOptions, origin: run };
 }
+
+/** A stored run can have faults that start after its workload. */
+const validateOptions = (scenario: Scenario, options: Task["sharedOptions"]) =>
+  validateRun(applyScenarioOptions(scenario, options), { ...options, schedule: undefined });
 
 async function shrinkRun(
   io: Io,
@@ -150,12 +159,8 @@ async function shrinkRun(
   flags: Flags,
 ): Promise<ExitCode> {
   const { scenario: name, sharedOptions: options, directory, inputs } = unit;
-  const scenario = await rejectUnrepeatable(origin, async () => {
-    const found = await findScenario({ ...io, directory }, name, { ...options, ...inputs });
-    // A stored run can have faults that start after its workload.
-    validateRun(applyScenarioOptions(found, options), { ...options, schedule: undefined });
-    return found;
-  });
+  const scenario = await findScenario({ ...io, directory }, name, { ...options, ...inputs });
+  validateOptions(scenario, options);
   const resolveOutputPath = (file: string): string =>
     resolve(io.directory, flags.out ?? join("store", "shrunk", file));
   checkScenarioPath(io, resolveOutputPath("x.json"));

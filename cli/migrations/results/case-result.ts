@@ -51,7 +51,7 @@ export const migrateFaults = convertEach((fault: FaultBand): FaultBand => {
   return { ...fault, summary, label, family };
 });
 
-const migrateFacts = (facts: CaseFacts): CaseFacts =>
+export const migrateFacts = (facts: CaseFacts): CaseFacts =>
   convertFields(facts, {
     outage: addCauses,
     minorityOutage: addCauses,

@@ -170,8 +170,8 @@ const refused: readonly (readonly [
   ],
   [
     "a setting that is gone",
-    (text) => text.replace('"changes": {}', '"changes": { "hartbeat": "1s" }'),
-    /^quorate: unknown setting "hartbeat": did you mean leaderHeartbeatInterval\?\n$/,
+    (text) => text.replace('"changes": {}', '"changes": { "leaderHartbeatInterval": "1s" }'),
+    /^quorate: unknown setting "leaderHartbeatInterval": did you mean leaderHeartbeatInterval\?\n$/,
   ],
   [
     "a seed that is not an integer",

@@ -24,7 +24,7 @@ Gave up availability (CP)
   dynamodb                       0.53 %    98.4 %    4.13 s    none    none
   cassandra:QUORUM               2.95 %    100 %     2.00 s    none    none seen
   mongodb:majority+linearizable  none      100 %     39.6 s    none    none
-  postgres:on                  43.3 %    91 %      5 s       none    none
+  postgres:on                    43.3 %    91 %      5 s       none    none
 Gave up consistency (AP)
   dynamo                         none      none      1.05 s    41.1 %  none
   cassandra:ONE                  2.95 %    25.5 %    2 s       35.8 %  none seen
@@ -32,7 +32,7 @@ Gave up both
   dynamodb:eventual              0.53 %    52.7 %    1.56 s    25.2 %  none
 ✖ mongodb:w:1+local              none      83.5 %    35.6 s    6.36 %  15
   mongodb:majority+local         none      91.5 %    39.6 s    none    none
-✖ postgres:local               43.3 %    79.8 %    5 s       7.35 %  21
+✖ postgres:local                 43.3 %    79.8 %    5 s       7.35 %  21
 
   setup  5 databases, 10 requests/s for 64 s. From 2 s to 62 s, zone a was
          partitioned from zones b and c. Assumed for Dynamo: R=2, W=2. Assumed

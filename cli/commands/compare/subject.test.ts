@@ -29,7 +29,7 @@ test("an arbiter stops majority writes for as long as in the scenario's own run 
   );
   t.is(Math.round(systems["mongodb:majority"].longestOutage / 1_000), 20);
   t.notRegex(question, /arbiter/);
-  t.regex(notes[0], /^only mongodb has the settings of .*an arbiter/);
+  t.regex(notes[0], /^only mongodb has the settings of .*arbiter/);
   const { cases } = await runAsJson(t, "run mongodb-arbiter --system mongodb:majority");
   t.is(Math.round(cases[0].measures.longestOutage.value / 1_000), 20);
 });
@@ -44,7 +44,7 @@ test("promoting a lagging standby loses the writes that the scenario's own run l
   t.true(lost > 100);
   t.is(systems["postgres:local"].acknowledgedRolledBack, lost);
   t.is(extendedBy, undefined);
-  t.regex(notes[0], /^only postgresql has/);
+  t.regex(notes[0], /^only postgres has/);
 });
 
 test("every scenario about one database's setup keeps that setup for its database [slow]", async (t) => {

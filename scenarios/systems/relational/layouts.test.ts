@@ -53,7 +53,7 @@ test("with a dedicated lock service, a lagging standby yields to one that is ahe
       crash({ machine: "storage-a-1", ...between(1_500, 4_000) }),
     ]);
     t.deepEqual(listFailures(result), []);
-    t.like(result.measures, { promotions: { value: 2 }, acknowledgedThrownAway: { value: 0 } });
+    t.like(result.measures, { promotions: { value: 2 }, acknowledgedRolledBack: { value: 0 } });
     t.true(lateWrites > 5);
   }
 });

@@ -40,7 +40,7 @@ for (const synchronousStandbys of [0, 1]) {
     const { result, outage } = run({ synchronousStandbys }, [restart(down)], 10);
     t.deepEqual(listFailures(result), []);
     // The first primary's start counts as a promotion too.
-    t.like(result.measures, { promotions: { value: 2 }, acknowledgedThrownAway: { value: 0 } });
+    t.like(result.measures, { promotions: { value: 2 }, acknowledgedRolledBack: { value: 0 } });
     t.true(outage < seconds(2));
     t.true(run({ synchronousStandbys }, [crash(down)], 10).outage > seconds(7));
   });

@@ -78,7 +78,6 @@ const note = objectSchema({
   indexes: v.exactOptional(listOf(text)),
   condition: v.exactOptional(oneOfThese(capacityConditions)),
   maxUnits: units,
-  batchSize: units,
 });
 
 const consumer = objectSchema({

@@ -54,8 +54,6 @@ export interface TableNote {
   readonly condition?: (typeof capacityConditions)[number];
   /** With the condition "throttled", the highest capacity that is possible. */
   readonly maxUnits?: number;
-  /** @deprecated Only the stored tables of earlier releases have it. */
-  readonly batchSize?: number;
 }
 
 /** @param index the name of a GSI, or undefined for the table itself */

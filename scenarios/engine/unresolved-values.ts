@@ -65,7 +65,7 @@ export function resolveSettings(
   listGiven: (note: TableNote) => Partial<Record<TableSetting, unknown>>,
 ): Pick<DescribedTable, "noteDetails"> {
   const resolve = (note: TableNote): TableNote => {
-    const { missing, decides: _, indexes, condition, maxUnits, batchSize, ...resolved } = note;
+    const { missing, decides: _, indexes, condition, maxUnits, ...resolved } = note;
     const given = listGiven(note);
     const decides = listSettings(note).filter((setting) => !given[setting]);
     return decides.length === 0 ? resolved : { ...note, decides };

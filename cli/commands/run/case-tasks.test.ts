@@ -74,7 +74,7 @@ const compare = (name: string) => holds({
     if (isWorker) writeFileSync(marker, "");
     while (waits && !existsSync(marker)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50);
     ${statement}
-    const reason = [...earlier].map(([other, { acknowledged }]) => other + acknowledged.value);
+    const reason = [...earlier].map(([other, { metrics }]) => other + metrics.acknowledged);
     return { verdict: "holds", checked: 1, reason: name + " follows " + reason };
   },
 });

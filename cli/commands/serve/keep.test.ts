@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { createFolder, defineTable } from "../../../aws/storage/store.test-helper.ts";
@@ -107,4 +107,13 @@ test("SIGHUP stops the server cleanly [slow]", async (t) => {
   child.kill("SIGHUP");
   t.deepEqual(await exited, [0, null]);
   t.false(existsSync(join(folder, "kept/.quorate-serve.lock")));
+});
+
+test("a table file in the folder is imported before the server starts [slow]", async (t) => {
+  const folder = createFolder(t);
+  const lines = [defineTable("left"), { id: { S: "a" }, version: { N: "3" } }];
+  mkdirSync(join(folder, "kept"));
+  writeFileSync(join(folder, "kept/left.jsonl"), lines.map((it) => JSON.stringify(it)).join("\n"));
+  const { readVersion } = await startServer(t, folder, "--calm");
+  t.is(await readVersion("left", "a"), 3);
 });

@@ -11,9 +11,13 @@ import { toStandardCheck } from "../../../properties/results/check-aliases.ts";
 import type { Comparison } from "../../../properties/results/comparison-result.ts";
 import type { FailoverPhases } from "../../../properties/results/incident.ts";
 import { toStandardMetric } from "../../../properties/results/metric-aliases.ts";
-import type { RunRecording, RunResult } from "../../../properties/results/run-result.ts";
+import type {
+  PropertyResult,
+  RunRecording,
+  RunResult,
+} from "../../../properties/results/run-result.ts";
 import { version } from "../../../scenarios/engine/runner/version.ts";
-import { migrateCase } from "./case-result.ts";
+import { migrateCase, migrateCheck } from "./case-result.ts";
 import { migrateComparison } from "./comparison.ts";
 import { migrateRecording, migrateResult } from "./run.ts";
 
@@ -90,6 +94,26 @@ test("cases, settings and faults get their present form", (t) => {
   const { name, about } = crash!.faults[0]!;
   t.like(crash!.faults[0], { summary: `${name} ${about}`, label: name, family: "other" });
   t.false("evidence" in crash!);
+});
+
+test("a check without a description gets one, although its name has changed", (t) => {
+  const aspects = {
+    "mongodb-customers-writes-stay": "loss",
+    "added-things-stay-in": "loss",
+    "removed-things-stay-out": "loss",
+    "linearizable-in-the-log": "consistency",
+    "sums-are-constant": "consistency",
+    "money-moves-once": "consistency",
+    "queries-agree": "consistency",
+    "scans-are-whole": "consistency",
+    "writes-in-order": "consistency",
+    "cassandra-rows-are-as-written": "consistency",
+    "consumers-agree-with-tables": "consistency",
+    "strong-reads-never-go-back": "staleness",
+    "mongodb-customers-never-go-back": "staleness",
+  };
+  for (const [name, aspect] of Object.entries(aspects))
+    t.is<unknown, unknown>(migrateCheck({ name } as PropertyResult, "").aspect, aspect, name);
 });
 
 test("a relational case is named after its engine", (t) => {

@@ -15,7 +15,7 @@ import { type CommandOutput, createTestCli } from "./commands.test-helper.ts";
 import { readText } from "./files/text-file.ts";
 import { memoryIo } from "./memory-io.test-helper.ts";
 import { isWrittenBefore } from "./migrations/releases.ts";
-import { parseRunFile } from "./run-store/run-file.ts";
+import { parseRunFile, type RunFile } from "./run-store/run-file.ts";
 import { readInputFile } from "./run-store/store.ts";
 
 /** The files of this and later versions replay as identical. Raise it when a model changes. */
@@ -55,7 +55,8 @@ const listBeside = (name: string) => names.filter((each) => dirname(each) === di
  * Creates a CLI in a copy of the file's folder. Under .ci/run it is the bundle of the packed package,
  * except for the files that need the scenarios in `test/fixtures`.
  */
-function openFolder(t: ExecutionContext, name: string, scenario = "") {
+function openFolder(t: ExecutionContext, name: string, stored: Partial<RunFile> = {}) {
+  const { scenario = "", inputs, workload } = stored;
   const bundle =
     installedPackage && createRequire(import.meta.url)(`${installedPackage}/dist/bundles/main.cjs`);
   const cli =
@@ -66,7 +67,10 @@ function openFolder(t: ExecutionContext, name: string, scenario = "") {
   const { directory } = isCode ? consumer(t) : cli;
   for (const each of listBeside(name)) cpSync(join(root, each), join(directory, basename(each)));
   const { type } = cli.with({ directory });
-  const flags = isCode ? ["--scenario", scenario] : [];
+  const flags = [
+    ...(isCode || (scenario.endsWith(".yaml") && !inputs?.text) ? ["--scenario", scenario] : []),
+    ...(workload?.sha256 && !inputs?.log ? ["--workload", workload.from] : []),
+  ];
   const rerun = (command: string, ...words: string[]) =>
     type(command, basename(name), ...flags, ...words);
   return { directory, type, rerun };
@@ -98,7 +102,7 @@ for (const name of list("run")) {
   });
 
   test(`a stored run is replayed: ${name} ${hasSameModel || isCheap ? "[check]" : "[slow]"}`, async (t) => {
-    const replay = await openFolder(t, name, scenario).rerun("replay", "--json");
+    const replay = await openFolder(t, name, stored).rerun("replay", "--json");
     t.true(replay.code <= 1, describe(replay));
     assertOneNote(t, replay, version);
     const outcome = JSON.parse(replay.out);
@@ -114,8 +118,8 @@ for (const name of list("run")) {
   });
 
   test(`only events that were never stored are refused: ${name} ${isCheap && isFolder ? "[check]" : "[slow]"}`, async (t) => {
-    const { directory, rerun } = openFolder(t, name, scenario);
-    const isIdentical = (await rerun("replay")).code === 0;
+    const { directory, rerun } = openFolder(t, name, stored);
+    const { identical: isIdentical, now } = JSON.parse((await rerun("replay", "--json")).out);
     const hasTrace = isFolder && existsSync(join(directory, "trace.bin"));
     for (const [output, isAvailable] of [
       [await rerun("trace", "--until", "100ms"), isIdentical || hasTrace],
@@ -127,9 +131,9 @@ for (const name of list("run")) {
     }
     if (stored.workload !== undefined) return;
     const shrink = await rerun("shrink", "--quiet");
-    t.true(shrink.code <= 2, describe(shrink));
+    t.true(now === null ? shrink.code === 254 : shrink.code <= 2, describe(shrink));
     assertOneNote(t, shrink, version);
-    if (shrink.code === 0) t.regex(shrink.out, advice(version));
+    if (shrink.code === 0 || now === null) t.regex(shrink.out + shrink.err, advice(version));
   });
 }
 
@@ -138,7 +142,7 @@ for (const name of list("shrunk")) {
   const { version, scenario, breaks, timeline, operations } = stored;
 
   test(`a shrunk file fails again, or shows the recorded failure: ${name} [check]`, async (t) => {
-    const { rerun } = openFolder(t, name, scenario);
+    const { type, rerun } = openFolder(t, name, stored);
     const { reproduced, identical } = JSON.parse((await rerun("replay", "--json")).out);
     if (!isWrittenBefore(stored, sameModelSince)) t.true(identical);
     if (!scenario.startsWith("fuzz:")) t.is(reproduced, name !== "0.8.0/w3-shrunk.json");
@@ -151,7 +155,8 @@ for (const name of list("shrunk")) {
       t.regex(output.out, advice(version));
       t.notRegex(output.out, /no longer fails/);
     }
-    for (const command of ["film", "shrink"]) t.regex((await rerun(command)).err, /quorate replay/);
+    for (const command of ["film", "shrink"])
+      t.regex((await type(command, basename(name))).err, /quorate replay/);
   });
 }
 

@@ -21,7 +21,9 @@ const migrations = "^cli/migrations/";
 /** The files that read stored data. No code after them knows of earlier releases. */
 const storedDataReaders = [
   "api/stored-results.ts",
+  "cli/commands/export/content.ts",
   "cli/commands/merge/merge.ts",
+  "cli/commands/replay/stored-version.ts",
   "cli/commands/serve/serve.ts",
   "cli/commands/shrink/read-scenario-file.ts",
   "cli/commands/site/playground/lab-request.ts",

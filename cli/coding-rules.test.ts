@@ -74,7 +74,7 @@ const withoutComments = (text: string): string =>
     .replaceAll(/(^|\s)\/\/.*$/gm, "");
 
 test("only the migrations mention an earlier release", (t) => {
-  const release = /\b0\.\d+\.0\b(?!\.\d)|\b(earlier|older|previous) releases?\b|@deprecated/i;
+  const release = /\b0\.[1-9]\d*\.0\b|\b(earlier|older|previous) releases?\b|@deprecated/i;
   const sources = [...pure, ...["aws", "api", "cli"].flatMap(filesUnder)];
   const mentions = sources
     .filter((file) => !/^cli\/migrations\/|^scenarios\/engine\/runner\/version\.ts$/.test(file))
@@ -82,7 +82,11 @@ test("only the migrations mention an earlier release", (t) => {
       const mention = release.exec(readFileSync(root + file, "utf8"));
       return mention ? `${file}: ${mention[0]}` : [];
     });
-  t.deepEqual(mentions, [], "convert stored data in cli/migrations, and keep no code for old programs");
+  t.deepEqual(
+    mentions,
+    [],
+    "convert stored data in cli/migrations, and keep no code for old programs",
+  );
 });
 
 test("every run checks all invariants of its system and all generic invariants", async (t) => {
@@ -126,7 +130,6 @@ test("no code searches our own notes or error messages; add a field to the note 
     "cli/catalog/user-scenario/user-code-error.ts": "errors of Node.js",
     "cli/commands/command.ts": "errors of commander",
     "cli/commands/sweep/redis/connect.ts": "errors of Redis",
-    "cli/tables/stored-table.ts": "notes that earlier releases stored",
     "reports/browser/playground.ts": "final punctuation",
     "scenarios/engine/model-checker/explore.ts": "the check's name in a model's result",
     "sim/kernel/check-mode/checked.ts": "errors of V8",

@@ -6,13 +6,13 @@ import type { Scenario } from "../scenarios/engine/scenario.ts";
 import { fillPageTemplate } from "../scripts/page-template.test-helper.ts";
 import { clientSettings } from "../sim/client/settings.ts";
 import { presets } from "../sim/client/workload/presets.ts";
-import { getSystemFamily } from "../sim/kernel/system-family.ts";
 import {
   type DisplayedSetting,
   defaults,
   listDisplayedSettings,
   type Settings,
 } from "../sim/parts/settings/setting.ts";
+import { getSystemFamily } from "../sim/parts/settings/system-family.ts";
 
 export function settingsPage(scenarios: readonly Scenario[]): string {
   const systems = [...settingsBySystem(scenarios)].sort(([one], [other]) => (one < other ? -1 : 1));

@@ -1,6 +1,7 @@
 import test from "ava";
 import { formatCaseName } from "../../scenarios/engine/runner/prepare/prepare.ts";
 import { scenarioFiles } from "../../scenarios/test/baselines/scenario-names.test-helper.ts";
+import { selectCase } from "../commands/export/content.ts";
 import { caseAliases } from "./case-aliases.ts";
 import { toStandardCase, toStandardQuotedCase } from "./case-names.ts";
 
@@ -34,4 +35,10 @@ test("every old name leads to a case of its scenario [check]", async (t) => {
     const own = cases.map(formatCaseName).map((each: string) => each.replace(/^.*?, /, ""));
     for (const standard of Object.values(aliases)) t.true(own.includes(standard), standard);
   }
+});
+
+test("--case accepts the name that an old run file has", (t) => {
+  const cases = [{ name: "dynamodb, with pre-vote" }, { name: "dynamodb, without pre-vote" }];
+  for (const name of ["asking off", "dynamodb, asking off"])
+    t.is(selectCase(cases, name), cases[1]!);
 });

@@ -40,3 +40,9 @@ export function toStandardCase(scenario: string, name: string, engine?: string):
 /** Converts the other case in the name of a check, as in `lost at most 2 times that of "1x"`. */
 export const toStandardQuotedCase = (scenario: string, check: string): string =>
   check.replace(/(?<=").+(?="$)/, (old) => findCaseName(scenario, old) ?? old);
+
+/** Lists the names that a case can have in the `config.json` of an earlier release, without its system. */
+export const listOldCaseNames = (name: string): readonly string[] =>
+  Object.values(caseAliases).flatMap((names) =>
+    Object.keys(names).filter((old) => names[old] === name),
+  );

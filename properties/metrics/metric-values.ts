@@ -1,6 +1,6 @@
 /** Metrics as plain numbers in base units, for the library and for bounds. */
 
-import { getSystemFamily } from "../../sim/kernel/system-family.ts";
+import { getSystemFamily } from "../../sim/parts/settings/system-family.ts";
 import type { Measure, Measures } from "../results/measure.ts";
 import type { MetricRecord } from "../results/metric-records/metric-record.ts";
 import type { Metrics } from "../results/metric-records/metric-records.ts";

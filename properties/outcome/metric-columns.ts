@@ -1,7 +1,7 @@
 /** The scorecard's columns for the metrics and checks that a scenario or a flag names. */
 
 import { minOutage } from "../../sim/client/outage-attempts.ts";
-import { getSystemFamily } from "../../sim/kernel/system-family.ts";
+import { getSystemFamily } from "../../sim/parts/settings/system-family.ts";
 import { getBounds, getOutageScale, isPrecise } from "../metrics/bounds.ts";
 import { findMetricRecord, formatMetric, getMetricLabel } from "../metrics/metric-labels.ts";
 import { findLeadLabel, getCheckLabel } from "../results/lead.ts";

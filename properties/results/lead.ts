@@ -1,6 +1,5 @@
+import { getSystemFamily } from "../../sim/parts/settings/system-family.ts";
 /** The choice of the picture that opens a report, and of the cases that its headline is about. */
-
-import { getSystemFamily } from "../../sim/kernel/system-family.ts";
 
 export const leadPictures = [
   "animation",

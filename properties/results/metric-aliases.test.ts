@@ -1,11 +1,11 @@
 import test from "ava";
 import { findMetricRecord } from "../metrics/metric-labels.ts";
-import { listOldNames, metricAliases, toStandardMetric } from "./metric-aliases.ts";
+import { findOldName, metricAliases, toStandardMetric } from "./metric-aliases.ts";
 import { metricRecords } from "./metric-records/metric-records.ts";
 
 test("every alias of a metric resolves to a metric, and is not one itself", (t) => {
   const aliases = [...metricRecords.keys()].flatMap((name) =>
-    listOldNames(name).map((old) => [old, name] as const),
+    findOldName(name) === name ? [] : [[findOldName(name), name] as const],
   );
   for (const [alias, name] of aliases) {
     t.is(toStandardMetric(alias), name);

@@ -82,8 +82,5 @@ const translate = createTranslator(metricAliases);
 export const toStandardMetric = (names: string): string =>
   `${names}`.replace(/(?<=^|[.|])\w+(?=$|\|)/g, translate);
 
-/** Lists the old names of a metric. */
-export const listOldNames = (name: string): readonly string[] =>
-  metricAliases
-    .map(([old, standard]) => createTranslator([[standard, old]])(name))
-    .filter((old) => old !== name);
+/** Returns the name itself if the metric was never renamed. */
+export const findOldName = createTranslator(metricAliases.map(([old, name]) => [name, old]));

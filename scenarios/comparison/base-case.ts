@@ -2,7 +2,7 @@
 
 import { getSettingValues } from "../../properties/contracts/system-checks.ts";
 import { type Workload, withDefaultTable } from "../../sim/client/workload/workload.ts";
-import { getSystemFamily } from "../../sim/kernel/system-family.ts";
+import { getSystemFamily } from "../../sim/parts/settings/system-family.ts";
 import { decideExpectation } from "../engine/overrides/expectation-rule.ts";
 import { isOwn } from "../engine/overrides/own-expectations.ts";
 import { isSound } from "../engine/overrides/under-random-faults.ts";

@@ -1,6 +1,6 @@
 /** Decides whether a scenario's requests and faults apply to more than one database. */
 
-import { getSystemFamily } from "../../sim/kernel/system-family.ts";
+import { getSystemFamily } from "../../sim/parts/settings/system-family.ts";
 import type { Case, Scenario, Tenant } from "../engine/scenario.ts";
 import { listedSystems } from "../systems/registry/databases.ts";
 

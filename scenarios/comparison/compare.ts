@@ -6,9 +6,9 @@
 import type { ComparedSystem, Comparison } from "../../properties/results/comparison-result.ts";
 import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
 import type { System } from "../../sim/kernel/system.ts";
-import { getSystemFamily } from "../../sim/kernel/system-family.ts";
 import type { Duration } from "../../sim/kernel/time.ts";
 import { type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";
+import { getSystemFamily } from "../../sim/parts/settings/system-family.ts";
 import type { Progress } from "../engine/run.ts";
 import { describeFaultBands } from "../engine/runner/evaluate/fault-bands.ts";
 import { tool, version } from "../engine/runner/version.ts";

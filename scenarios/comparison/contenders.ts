@@ -8,7 +8,7 @@ import {
   underTest,
 } from "../../properties/contracts/system-checks.ts";
 import type { System } from "../../sim/kernel/system.ts";
-import { getSystemFamily } from "../../sim/kernel/system-family.ts";
+import { getSystemFamily } from "../../sim/parts/settings/system-family.ts";
 import { didYouMean } from "../../sim/parts/text/nearest.ts";
 import { isSound } from "../engine/overrides/under-random-faults.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";

@@ -5,8 +5,8 @@
 
 import type { SystemUnderTest } from "../../properties/contracts/system-checks.ts";
 import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
-import { getSystemFamily } from "../../sim/kernel/system-family.ts";
 import { hasName } from "../../sim/parts/settings/setting.ts";
+import { getSystemFamily } from "../../sim/parts/settings/system-family.ts";
 import type { DeployedTable } from "../engine/described-table.ts";
 import { resolveClientOverrides } from "../engine/runner/prepare/client-settings.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";

@@ -1,6 +1,6 @@
 /** Distributes `--set` values among the contenders of a comparison, which are its databases. */
 
-import { getSystemFamily } from "../../sim/kernel/system-family.ts";
+import { getSystemFamily } from "../../sim/parts/settings/system-family.ts";
 import { didYouMean } from "../../sim/parts/text/nearest.ts";
 import { resolveSettingNames } from "../engine/overrides/setting-names.ts";
 import { listAllSettings } from "../engine/runner/prepare/client-settings.ts";

@@ -7,9 +7,9 @@ import {
 } from "../../sim/client/workload/default-reads.ts";
 import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
-import { getSystemFamily } from "../../sim/kernel/system-family.ts";
 import { canonicalText } from "../../sim/kernel/trace/canonical-text.ts";
 import { Fingerprint } from "../../sim/kernel/trace/fingerprint.ts";
+import { getSystemFamily } from "../../sim/parts/settings/system-family.ts";
 import { mapWorkloads } from "../engine/overrides/map-workloads.ts";
 import { chooseDeadline } from "../engine/runner/evaluate/availability-metrics.ts";
 import { type Assembled, listDerivedFaults } from "../engine/runner/prepare/assemble.ts";

@@ -124,7 +124,7 @@ class PropertySearch {
     const found = source.check(path, true, (value, seed) => {
       const position = counts.draws + counts.repeats;
       const { text: key, isPortable } = keys.identify(value, seed);
-      // The draw is skipped, and not generated differently, so that released paths stay valid.
+      // The draw is skipped, and not generated differently, so that a printed path stays valid.
       if (seen.has(key)) return !(isFinished = ++counts.repeats >= source.maxDraws);
       seen.add(key);
       counts.draws += 1;

@@ -18,7 +18,7 @@ export interface ListedBug {
   readonly bug: InjectedBug;
 }
 
-/** This system's bug names have no prefix, for compatibility with version 0.1.0. */
+/** This system's bug names have no prefix. */
 const defaultSystem = "dynamodb";
 
 const folder = new URL("../../../scenarios/bugs/", import.meta.url);

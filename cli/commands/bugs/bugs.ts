@@ -1,6 +1,6 @@
 import type { Verdict } from "../../../properties/results/verdict.ts";
 import { buildReproduction } from "../../../scenarios/engine/bug-search/injected-bug.ts";
-import { toPublicBugReport } from "../../../scenarios/engine/bug-search/released-report.ts";
+import { toPublicBugReport } from "../../../scenarios/engine/bug-search/public-report.ts";
 import { runReproduction } from "../../../scenarios/engine/bug-search/run-reproduction.ts";
 import { tool, version } from "../../../scenarios/engine/runner/version.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";

@@ -96,8 +96,8 @@ test("depending on the system, an index lags its table, is updated with its row,
     );
   const { dynamodb, dynamo, "postgres:on": relational } = JSON.parse(out).systems;
   t.true(dynamodb.indexLagP50 > 5);
-  t.true(dynamodb.indexUnlikeOwnWrites > 0);
-  t.is(relational.indexUnlikeOwnWrites, 0);
+  t.true(dynamodb.indexOwnWriteMissRate > 0);
+  t.is(relational.indexOwnWriteMissRate, 0);
   t.deepEqual(dynamo.unsupported, ["query"]);
   t.false("queryLatencyP50" in dynamo);
 });

@@ -4,6 +4,7 @@ import { findLeadLabel, type Lead } from "../../../properties/results/lead.ts";
 import type { Case } from "../../../scenarios/engine/scenario.ts";
 import { tryParseJson } from "../../../scenarios/inputs/parsing.ts";
 import { findNearestName } from "../../../sim/parts/text/nearest.ts";
+import { listOldCaseNames } from "../../migrations/case-names.ts";
 import { UsageError } from "../../process/usage-error.ts";
 
 export interface ExportContent {
@@ -26,7 +27,9 @@ export function listCaseNames({ name, chosen }: NamedCase, lead: Labels): readon
   const { label, names: merged = [name] } = chosen?.merged ?? {};
   const names = merged.flatMap((each) => [each, each.replace(/^.*?, /, "")]);
   const labels = [label, ...names.map((each) => findLeadLabel(lead, each)), chosen?.column?.name];
-  return [...labels, ...names].filter((each) => typeof each === "string");
+  const system = name.split(", ")[0];
+  const old = names.flatMap(listOldCaseNames).flatMap((each) => [each, `${system}, ${each}`]);
+  return [...labels, ...names, ...old].filter((each) => typeof each === "string");
 }
 
 /**

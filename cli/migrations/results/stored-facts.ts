@@ -11,7 +11,7 @@ import type {
 } from "../../../properties/results/case-facts.ts";
 import type { LossKind, OutageFacts } from "../../../properties/results/incident.ts";
 import type { Measures } from "../../../properties/results/measure.ts";
-import { listOldNames } from "../../../properties/results/metric-aliases.ts";
+import { findOldName } from "../../../properties/results/metric-aliases.ts";
 import type { CaseResult } from "../../../properties/results/run-result.ts";
 import { minOutage } from "../../../sim/client/outage-attempts.ts";
 import { classifyFailure } from "../../../sim/client/request-classes.ts";
@@ -69,8 +69,7 @@ function estimateRequests(metrics: Measures): RequestFacts | undefined {
 
 /** Finds the error in the released name of a count, such as `refusedConditionFailed`. */
 function parseFailureMetric(name: string, count: number): FailureCount | undefined {
-  const [, reason] =
-    /^(?:refused|unanswered)(?!ByIndex$)([A-Z]\w*)$/.exec(listOldNames(name)[0] ?? name) ?? [];
+  const [, reason] = /^(?:refused|unanswered)(?!ByIndex$)([A-Z]\w*)$/.exec(findOldName(name)) ?? [];
   if (reason === undefined || count === 0) return undefined;
   const [, limited] = /^(?:Table|Index)(Read|Write)/.exec(reason) ?? [];
   const access = limited === "Read" ? "read" : "write";

@@ -51,7 +51,7 @@ test("a log is read against the table's name and key schema, also on replay [slo
   const { code, text, type } = await run(
     t,
     log,
-    "--item-bytes 4KB --metrics writePartitions --bill --out here",
+    "--item-bytes 4KB --metrics partitionsWritten --bill --out here",
     {
       TableName: "posts",
       KeySchema: [

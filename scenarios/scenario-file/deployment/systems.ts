@@ -5,7 +5,7 @@ import {
   type SystemUnderTest,
 } from "../../../properties/contracts/system-checks.ts";
 import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
-import { getSystemFamily } from "../../../sim/kernel/system-family.ts";
+import { getSystemFamily } from "../../../sim/parts/settings/system-family.ts";
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import type { MissingFeature } from "../../engine/scenario.ts";
 import { isObject } from "../../inputs/parsing.ts";

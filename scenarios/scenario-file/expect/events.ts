@@ -1,7 +1,7 @@
 /** Reads `expect.events`: how often the protocol must take a step, or may take it. */
 
 import { atMost } from "../../../properties/checks/finals/at-most.ts";
-import { getSystemFamily } from "../../../sim/kernel/system-family.ts";
+import { getSystemFamily } from "../../../sim/parts/settings/system-family.ts";
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import { holds, reached } from "../../engine/scenario.ts";
 import { isObject } from "../../inputs/parsing.ts";

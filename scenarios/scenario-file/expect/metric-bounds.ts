@@ -24,8 +24,8 @@ import { toStandardMetric } from "../../../properties/results/metric-aliases.ts"
 import type { MetricRecord } from "../../../properties/results/metric-records/metric-record.ts";
 import type { TableFeature } from "../../../properties/results/metric-records/metric-scope.ts";
 import type { System } from "../../../sim/kernel/system.ts";
-import { getSystemFamily } from "../../../sim/kernel/system-family.ts";
 import { omitUndefined } from "../../../sim/parts/settings/omit-undefined.ts";
+import { getSystemFamily } from "../../../sim/parts/settings/system-family.ts";
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import type { DeployedTable } from "../../engine/described-table.ts";
 import { getChangeView } from "../../engine/described-table.ts";

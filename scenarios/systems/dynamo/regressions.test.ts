@@ -34,7 +34,7 @@ test("two machines that join at once both stay on the ring", (t) => {
     workload,
     faults: [pause({ machine: "storage-c-2", ...between(490, 800) })],
   });
-  t.like(findCheck(result, "dynamo-ring-is-known"), { verdict: "holds" });
+  t.like(findCheck(result, "dynamo-ring-membership-converges"), { verdict: "holds" });
 });
 
 for (const [how, transport, extra] of [
@@ -85,7 +85,7 @@ test("writes are checked again after W disks were wiped", (t) => {
     workload,
     faults,
   });
-  t.like(findCheck(buggy, "dynamo-keeps-acknowledged"), { verdict: "broken" });
+  t.like(findCheck(buggy, "dynamo-acknowledged-versions-survive"), { verdict: "broken" });
 });
 
 test("a coordinator whose writes lose by timestamp still persists their version counters", (t) => {
@@ -94,7 +94,7 @@ test("a coordinator whose writes lose by timestamp still persists their version 
     workload: createWorkload({ put: 1 }),
     faults: [clockOffset({ machine: "storage-a-1", by: seconds(5), ...between(0, 2_000) })],
   });
-  t.like(findCheck(result, "dynamo-names-versions-once"), {
+  t.like(findCheck(result, "dynamo-version-ids-are-unique"), {
     verdict: "holds",
     checked: result.measures.acknowledged!.value,
   });

@@ -6,7 +6,7 @@
 import type { SettingValues } from "../../../properties/contracts/guarantee.ts";
 import type { SystemUnderTest } from "../../../properties/contracts/system-checks.ts";
 import type { Zone } from "../../../sim/kernel/system.ts";
-import { getSystemFamily } from "../../../sim/kernel/system-family.ts";
+import { getSystemFamily } from "../../../sim/parts/settings/system-family.ts";
 import type { Topology } from "../../engine/topology.ts";
 import type { ComparisonProfile, DatabaseEntry } from "./database-entry.ts";
 import { attributeFeatures, type ListedSystem } from "./database-entry.ts";

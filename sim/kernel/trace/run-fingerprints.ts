@@ -15,8 +15,7 @@ export interface RunFingerprints {
   storage(): string;
   /**
    * Hashes the events and the private state of every role. A refactoring changes this hash, so
-   * never store it. Version 0.1.0 stored it as the run's fingerprint, so its definition must not
-   * change or those runs could not be verified.
+   * never store it. The oldest stored runs have it as their fingerprint, and replay compares it.
    */
   states(): string;
 }

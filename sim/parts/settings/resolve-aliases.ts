@@ -1,7 +1,7 @@
 /** Translates the old names in `setting-aliases.ts`. Only code that reads input needs this. */
 
-import { getSystemFamily } from "../../kernel/system-family.ts";
 import { settingAliases } from "./setting-aliases.ts";
+import { getSystemFamily } from "./system-family.ts";
 
 /** The owner of a table of settings. */
 export type AliasScope = keyof typeof settingAliases;

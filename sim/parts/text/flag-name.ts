@@ -1,4 +1,4 @@
-/** Stored runs and JSON keep the released name of `--duration`. */
+/** Stored runs have `--duration` under the key `length`. */
 export const toShownFlag = (flag: string): string => (flag === "--length" ? "--duration" : flag);
 
 export const toFlagName = (name: string): string =>

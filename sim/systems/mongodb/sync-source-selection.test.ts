@@ -9,9 +9,9 @@ function review(sources: Readonly<Record<string, string>>) {
   const set = replicaSet({ a: {}, b: {}, c: {}, d: {}, e: {} });
   set.run(10);
   const state = set.state("b");
-  state.source = "c" as Address;
+  Object.assign(state, { source: "c" });
   for (const [peer, source] of Object.entries(sources))
-    state.peers.get(peer as Address)!.source = source as Address;
+    Object.assign(state.peers.get(peer as Address)!, { source });
   reviewSyncSource(state, new EffectBuffer());
   return state.source as string;
 }

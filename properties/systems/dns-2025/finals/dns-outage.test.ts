@@ -138,7 +138,7 @@ for (const name of Object.keys(ground)) {
   });
 }
 
-test("empty-answer-kept-for-ever is caught by dns-clients-return when clients retry [slow]", (t) => {
+test("empty-answer-kept-for-ever is caught by dns-clients-recover when clients retry [slow]", (t) => {
   const asIn2025 = { ...dnsOutage, cases: dnsOutage.cases.slice(0, 1) };
   const verdictWith = (changes: Readonly<Record<string, string>>) =>
     runScenario(asIn2025, {

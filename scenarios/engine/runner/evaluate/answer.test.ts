@@ -40,7 +40,7 @@ test("a function extends a built-in answer by calling it, and the answer keeps i
       "A write is acknowledged only after a second replica has it.",
     ],
   );
-  t.deepEqual(Object.keys(leaderCrash.answer), ["result", "cause"]);
+  t.deepEqual(Object.keys(leaderCrash.answer), ["outcome", "result", "cause"]);
 });
 
 test("a sentence is dropped if its case did not run or lacks a figure, and the others stay", (t) => {

@@ -56,7 +56,7 @@ function validateConnections(connections: ConnectionSpec): void {
   }
 }
 
-/** Released scenarios may duplicate messages, so the fault is not rejected on connections. */
+/** Warns about faults that connections hide, such as duplicated messages. */
 export function listNetworkWarnings(
   { connections }: NetworkSpec,
   schedule: readonly FaultSpec[],

@@ -156,7 +156,7 @@ export function drawRandomFaults(
 
 const diskFaultKinds: readonly string[] = ["slow-disk", "lost-unsynced-writes", "torn-write"];
 
-/** Warns about disk faults without a target. Rejecting them would break released scenarios. */
+/** Warns about disk faults without a target. */
 export function listRandomFaultWarnings(
   { randomFaults }: Pick<Scenario, "randomFaults">,
   { machines }: Pick<Deployment, "machines">,

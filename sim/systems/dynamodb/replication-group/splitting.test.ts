@@ -75,7 +75,7 @@ test("a member that skips the split by installing a snapshot still hosts the chi
   const options = { bugs: ["copy-goes-past-a-split" as const] };
   const { broken: caught } = runSplit({ ...trial, options }, 4);
   t.true(
-    caught.some((reason) => reason.startsWith("groups-are-whole")),
+    caught.some((reason) => reason.startsWith("replication-groups-cover-all-keys")),
     caught.join(),
   );
 });

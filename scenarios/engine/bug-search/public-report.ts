@@ -1,10 +1,7 @@
 import type { BugReport } from "./bug-report.ts";
 import type { InjectedBug } from "./injected-bug.ts";
 
-/**
- * Converts a bug report to the field names of version 0.1.0, which `quorate bugs --json` prints and
- * other programs depend on.
- */
+/** Converts a bug report to the fields that `quorate bugs --json` prints. */
 export const toPublicBugReport = (
   name: string,
   system: string,

@@ -1,0 +1,29 @@
+import type { Scenario } from "../../scenarios/engine/scenario.ts";
+import type { Versioned } from "./releases.ts";
+import { hasOldNames } from "./stored-names.ts";
+
+/** Returns a limit's name as a built-in scenario had it up to 0.9.0: "longestOutage at most 500". */
+function removeUnits(name: string): string {
+  const [, metric, min, max] =
+    /^(\S+)(?: at least (\S+))?(?: and)?(?: at most (\S+))?$/.exec(name) ?? [];
+  const [low, high] = [min, max].map(
+    (text) =>
+      text &&
+      `${Number((Number.parseFloat(text) / (text.endsWith("%") ? 100 : 1)).toPrecision(6))}`,
+  );
+  if (low && high) return `${metric} from ${low} to ${high}`;
+  return low ? `${metric} at least ${low}` : high ? `${metric} at most ${high}` : name;
+}
+
+/** Converts the name of the limit that a shrunk file breaks. Only its scenario has the units. */
+export function migrateLimitName<
+  File extends Versioned & { readonly breaks?: { readonly property: string } },
+>(file: File, { cases }: Scenario): File {
+  const { breaks } = file;
+  if (breaks === undefined || !hasOldNames(file)) return file;
+  const names = cases.flatMap(({ expect }) => expect.map(({ property }) => property.name));
+  const property =
+    names.find((name) => name === breaks.property) ??
+    names.find((name) => removeUnits(name) === breaks.property);
+  return property === undefined ? file : { ...file, breaks: { ...breaks, property } };
+}

@@ -80,7 +80,7 @@ for (const [title, before, after, flags, code, message] of [
   [
     "an assertion that fails at startup is reported",
     declaration,
-    `import assert from "node:assert"; replica.start = () => assert(false, "bad setup"); ${declaration}`,
+    `import { assert } from "${new URL("../../../sim/kernel/assert.ts", import.meta.url)}"; replica.start = () => assert(false, "bad setup"); ${declaration}`,
     "",
     1,
     /after 0 steps: .*bad setup/,

@@ -9,7 +9,7 @@ const names = (scenario: typeof minorityCut) =>
 
 test("cases that have an injected bug or expect only failures are removed", (t) => {
   t.deepEqual(names(oneLeaderAtATime), ["waiting for the old lease"]);
-  t.deepEqual(names(conditionalWrites), ["put if it is as it was read"]);
+  t.deepEqual(names(conditionalWrites), ["conditional puts"]);
 });
 
 test("a case with a passing check is kept, with all of its checks", (t) => {

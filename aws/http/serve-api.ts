@@ -8,7 +8,7 @@ import type { ApiResponse } from "../operations/call.ts";
 import { findForbiddenSource } from "./origin-check.ts";
 
 /** What the HTTP headers say about a call. */
-export interface RequestDetails {
+interface RequestDetails {
   /** The host and port that the client connected to. */
   readonly host: string | undefined;
   /** The Region in the request's signature. */
@@ -26,7 +26,7 @@ export interface ApiBackend {
   onError(error: unknown): void;
 }
 
-export const controlPath = "/_quorate";
+const controlPath = "/_quorate";
 
 /** The maximum request size that AWS accepts. */
 const maxBodyBytes = 16 * 1024 * 1024;

@@ -18,7 +18,7 @@ const retentionMs = 86_400_000;
 const iteratorLifetimeMs = 900_000;
 const maxPageBytes = 1_048_576;
 
-export interface SavedRecord {
+interface SavedRecord {
   /** Unix milliseconds. */
   readonly at: number;
   /** The JSON text of the item. */

@@ -41,7 +41,7 @@ export function clearLeftovers(folder: string): void {
 }
 
 /** Lists the temporary paths whose writer has exited or that are more than a day old. */
-export const findLeftovers = (folder: string): readonly string[] =>
+const findLeftovers = (folder: string): readonly string[] =>
   listFolder(folder).flatMap((name) => {
     const [whole, host, id] = tempNamePattern.exec(name) ?? [];
     if (whole === undefined) return [];

@@ -154,7 +154,7 @@ function suggestScenario({ name }: Scenario, load: WorkloadFlagValues): string {
 }
 
 /** A recorded workload already reflects the workload flags, so only the table flags remain. */
-export function toDemand(load: WorkloadFlagValues = {}, workload?: Workload): PlanDemand {
+function toDemand(load: WorkloadFlagValues = {}, workload?: Workload): PlanDemand {
   if (workload === undefined) return { load };
   const workloadOverrides = parseWorkloadFlags(load).load;
   const tableFlags = Object.entries(load).filter(([name]) => !(name in workloadOverrides));

@@ -93,12 +93,12 @@ export function recordCoverage(
  * Records changes in the combined status of a replication group, such as "follower leader > leader
  * leader".
  */
-export interface GroupStatuses {
+interface GroupStatuses {
   change(group: string, member: string, status: string): void;
   features(): readonly string[];
 }
 
-export function recordGroupStatuses(): GroupStatuses {
+function recordGroupStatuses(): GroupStatuses {
   const groups = new Map<string, { readonly members: Map<string, string>; combined: string }>();
   const seen = new Set<string>();
   return {
@@ -121,7 +121,7 @@ export function recordGroupStatuses(): GroupStatuses {
  * Records role transitions and the events that caused them, such as "move replica follower on timer
  * election > candidate".
  */
-export interface TransitionRecorder {
+interface TransitionRecorder {
   /**
    * Returns the record of a role's transition between two statuses. Both are "" for a role that has
    * no status.
@@ -131,11 +131,11 @@ export interface TransitionRecorder {
 }
 
 /** Collects the events that caused one transition, or that left the status unchanged. */
-export interface Transition {
+interface Transition {
   add(event: AnyEvent | undefined): void;
 }
 
-export function recordTransitions(): TransitionRecorder {
+function recordTransitions(): TransitionRecorder {
   const transitions = new Map<string, TransitionCauses>();
   return {
     way(role, from, to) {

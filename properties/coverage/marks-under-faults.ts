@@ -43,13 +43,13 @@ export function recordMarks(): MarksUnderFaults {
 }
 
 /** Interns names as small integers, so that a run can count by number instead of by string. */
-export interface NameTable {
+interface NameTable {
   /** Numbers start at 0 and are assigned in order of first use. */
   numberOf(name: string): number;
   nameOf(number: number): string;
 }
 
-export function createNameTable(): NameTable {
+function createNameTable(): NameTable {
   const numbers = new Map<string, number>();
   const names: string[] = [];
   return {

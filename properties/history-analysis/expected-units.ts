@@ -212,7 +212,7 @@ const distinct = (units: readonly number[]): readonly number[] =>
  * Converts each action of a transaction into a single-item operation with the same timing. A
  * condition check becomes a delete, because both read the existing item and write no data.
  */
-export const toItemOperations = (transaction: Operation): readonly Operation[] =>
+const toItemOperations = (transaction: Operation): readonly Operation[] =>
   (transaction.parts ?? []).map((part) => ({
     ...transaction,
     ...part,
@@ -220,7 +220,7 @@ export const toItemOperations = (transaction: Operation): readonly Operation[] =
   }));
 
 /** Lists the actions that may have written something, which excludes condition checks. */
-export const listTransactionWrites = (transaction: Operation): readonly Operation[] =>
+const listTransactionWrites = (transaction: Operation): readonly Operation[] =>
   toItemOperations(transaction).filter(
     (_, index) => transaction.parts?.[index]?.kind !== "condition-check",
   );

@@ -16,7 +16,7 @@ export interface StatusChange {
 }
 
 /** An election winner, which need not have served. */
-export interface Tenure {
+interface Tenure {
   readonly at: number;
   readonly machine: string;
   readonly epoch: number;

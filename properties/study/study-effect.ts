@@ -7,7 +7,7 @@ import type { MeanEstimate, StudyPoint } from "../results/study-result.ts";
 import { formatCaseName, formatStatistic } from "./study-wording.ts";
 
 /** True if the differences, paired by seed, confirm the direction of a change. */
-export const confirmsChange = (change: number, estimate?: MeanEstimate): boolean =>
+const confirmsChange = (change: number, estimate?: MeanEstimate): boolean =>
   !!estimate && !estimate.isUncertain && estimate.low * change > 0 && estimate.high * change > 0;
 
 /** Each further metric would be another chance to mistake noise for an effect. */

@@ -19,7 +19,7 @@ export interface AnimationLayout {
   readonly steps: readonly ReadonlyMap<string, RolePosition>[];
 }
 
-export interface ZoneColumn {
+interface ZoneColumn {
   readonly zone: string;
   readonly left: number;
   readonly top: number;

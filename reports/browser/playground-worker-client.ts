@@ -1,6 +1,6 @@
 /** Calls the simulator in a web worker, one request at a time. */
 
-export type WorkerReply<Value> =
+type WorkerReply<Value> =
   | { readonly value: Value; readonly error?: undefined }
   | { readonly error: string };
 

@@ -52,7 +52,7 @@ export function renderPaneCharts(
 }
 
 /** Renders the name of one of several cases. The scorecard has its outcome. */
-export function renderPaneHeading(
+function renderPaneHeading(
   { result: run, cases, leadCases }: LeadInput,
   { recording: { result } }: CaseView,
 ): Markup | undefined {

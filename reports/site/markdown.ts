@@ -4,7 +4,7 @@ import MarkdownIt from "markdown-it";
 import { type Markup, trusted } from "../text/escape.ts";
 
 /** A heading and the plain text up to the next heading. */
-export interface ArticleSection {
+interface ArticleSection {
   readonly heading: string;
   /** 1 for the page's title. */
   readonly level: number;

@@ -53,7 +53,7 @@ export interface SiteClaim {
 }
 
 /** A documentation page: its name, such as "my-table", and its Markdown source. */
-export interface SiteArticle {
+interface SiteArticle {
   readonly name: string;
   readonly text: string;
 }

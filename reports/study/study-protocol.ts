@@ -23,7 +23,7 @@ export interface ChartMetric {
   readonly limits: readonly { readonly point: number; readonly value: number }[];
 }
 
-export interface ChartPoint {
+interface ChartPoint {
   readonly label: string;
   /** The label without the first varied value, and without the first two. */
   readonly series: string;

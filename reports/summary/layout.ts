@@ -3,7 +3,7 @@
 import type { Scorecard } from "../../properties/outcome/scorecard.ts";
 import type { Verdict } from "../../properties/results/verdict.ts";
 
-export const lineLabels = ["setup", "cause", "note"] as const;
+const lineLabels = ["setup", "cause", "note"] as const;
 
 export type LabeledLine = readonly [label: (typeof lineLabels)[number], text: string];
 

@@ -53,7 +53,7 @@ export function listColumnFaults(
   return { faults, lacks: [], randomCount: drawn.length };
 }
 
-export function createColumnCase({ system, client = {}, layout, setup }: Column): Case {
+function createColumnCase({ system, client = {}, layout, setup }: Column): Case {
   const { topology, workload, tenants } = layout;
   return { system, client, expect: [], topology, tenants, ...(workload && { workload }), ...setup };
 }

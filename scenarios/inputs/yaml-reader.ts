@@ -28,7 +28,7 @@ function check(limit: keyof typeof limits, amount: number, max = limits[limit]):
   if (amount > max) throw new YamlLimitError(limit, max);
 }
 
-export interface YamlProblem {
+interface YamlProblem {
   readonly code: YAMLError["code"];
   readonly message: string;
   readonly offset: number;

@@ -7,7 +7,7 @@ import { staysWithinEventBudget } from "../engine/runner/evaluate/early-stop.ts"
 import { mapScenario, type Scenario } from "../engine/scenario.ts";
 import { simulateQuietly } from "../engine/testing/simulate.ts";
 
-export interface BudgetOverrun {
+interface BudgetOverrun {
   readonly budget: number;
   readonly message: string;
 }

@@ -1,6 +1,5 @@
 /** Converts a flag without its dashes to its key in a scenario file. */
-export const toKey = (flag: string) =>
-  flag.replaceAll(/-(\w)/g, (_, letter) => letter.toUpperCase());
+const toKey = (flag: string) => flag.replaceAll(/-(\w)/g, (_, letter) => letter.toUpperCase());
 
 /** Rewrites a message about flags so that it names the keys. `--parameter` has no key. */
 export const withKeyNames = (message: string): string =>

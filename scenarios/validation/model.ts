@@ -17,7 +17,7 @@ export interface SampleOptions {
   readonly seed: number;
 }
 
-export interface ModelMetric<Config, Run> {
+interface ModelMetric<Config, Run> {
   /** A description such as "the fraction of reads that see the write". */
   readonly about: string;
   readonly unit: string;

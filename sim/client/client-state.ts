@@ -110,7 +110,7 @@ export interface ClientSetup {
  * An application-level retry of a canceled transaction, which is a new transaction with its own
  * token.
  */
-export interface TransactionRound {
+interface TransactionRound {
   /** The round number, starting at 2. */
   readonly number: number;
   /** Total attempts in earlier rounds. */
@@ -252,7 +252,7 @@ export interface ClientState extends ConnectionHistory, EntryUser {
 }
 
 /** Tells a remote client to read back a write now. */
-export interface ReadBackRequest {
+interface ReadBackRequest {
   readonly kind: "read-back";
   readonly call: Call;
 }

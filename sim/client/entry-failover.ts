@@ -8,7 +8,7 @@ import type { EntryFailover } from "../kernel/system.ts";
 import type { LocalTime } from "../kernel/time.ts";
 import type { HealthMessage } from "./driver.ts";
 
-export interface EntryState {
+interface EntryState {
   readonly usual: Address;
   current: Address;
   /** The time of the first request to `current` since its last response. */

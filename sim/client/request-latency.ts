@@ -29,7 +29,7 @@ export function computeCallerLatencies(attempts: readonly Operation[]): CallerLa
  * Reports each latency to a callback instead of storing it. `startedAt` is the time of the
  * request's first attempt.
  */
-export function forEachCallerLatency(
+function forEachCallerLatency(
   attempts: readonly Operation[],
   onSuccess: (latency: number, startedAt: number) => void,
   onFailure: (latency: number) => void,

@@ -31,7 +31,7 @@ const checkDuplicatePlaces = ({ sides, bridge }: Bridge): string | undefined => 
 export const bridge = (options: Omit<Bridge, "kind">): Bridge =>
   parseFaultSpec(bridgeKind, options);
 
-export function bridgeFault(spec: Bridge): Fault {
+function bridgeFault(spec: Bridge): Fault {
   const groups = [...spec.sides, [spec.bridge]];
   return {
     ...targetPlaces(spec, groups.flat(), `${formatGroups(spec.sides)}, over ${spec.bridge}`),
@@ -44,7 +44,7 @@ export function bridgeFault(spec: Bridge): Fault {
   };
 }
 
-export const describeBridge = (spec: Bridge): string =>
+const describeBridge = (spec: Bridge): string =>
   `partial partition ${formatGroups(spec.sides)}, bridged by ${spec.bridge}, ${formatFaultInterval(spec)}`;
 
 export const bridgeKind = defineFaultKind<Bridge>({

@@ -27,7 +27,7 @@ const minDrift = -999_999;
 
 const drifts = trackActiveFaults<ClockDrift>();
 
-export const clockDriftFault = (spec: ClockDrift): Fault => ({
+const clockDriftFault = (spec: ClockDrift): Fault => ({
   ...targetMachine(spec),
   begin: (world) => world.driftClock(spec.machine, sumDrifts(drifts.begin(world, spec))),
   end: (world) => world.driftClock(spec.machine, sumDrifts(drifts.end(world, spec))),
@@ -42,7 +42,7 @@ const sumDrifts = (specs: readonly ClockDrift[]): number =>
 const formatDrift = (partsPerMillion: number): string =>
   `${Math.abs(partsPerMillion) / 10_000} % ${partsPerMillion > 0 ? "fast" : "slow"}`;
 
-export const describeClockDrift = (spec: ClockDrift): string =>
+const describeClockDrift = (spec: ClockDrift): string =>
   `the clock of ${spec.machine} ${formatDrift(spec.partsPerMillion)} ${formatFaultInterval(spec)}`;
 
 export const clockDriftKind = defineFaultKind<ClockDrift>({

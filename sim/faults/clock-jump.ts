@@ -20,12 +20,12 @@ export interface ClockJump {
 export const clockJump = (options: Omit<ClockJump, "kind">): ClockJump =>
   parseFaultSpec(clockJumpKind, options);
 
-export const clockJumpFault = (spec: ClockJump): Fault => ({
+const clockJumpFault = (spec: ClockJump): Fault => ({
   ...targetMachine({ ...spec, until: spec.from }),
   begin: (world) => world.jumpClock(spec.machine, spec.by),
 });
 
-export const describeClockJump = (spec: ClockJump): string =>
+const describeClockJump = (spec: ClockJump): string =>
   `the clock of ${spec.machine} jumps ${formatClockStep(spec.by)} at ${formatExactDuration(spec.from)}`;
 
 export const clockJumpKind = defineFaultKind<ClockJump>({

@@ -21,7 +21,7 @@ export interface ClockOffset {
 export const clockOffset = (options: Omit<ClockOffset, "kind">): ClockOffset =>
   parseFaultSpec(clockOffsetKind, options);
 
-export const clockOffsetFault = (spec: ClockOffset): Fault => ({
+const clockOffsetFault = (spec: ClockOffset): Fault => ({
   ...targetMachine(spec),
   begin: (world) => world.jumpClock(spec.machine, spec.by),
   end: (world) => world.jumpClock(spec.machine, -spec.by as Duration),
@@ -30,7 +30,7 @@ export const clockOffsetFault = (spec: ClockOffset): Fault => ({
 const formatOffset = (by: Duration): string =>
   `${formatExactDuration(Math.abs(by) as Duration)} ${by > 0 ? "ahead" : "behind"}`;
 
-export const describeClockOffset = (spec: ClockOffset): string =>
+const describeClockOffset = (spec: ClockOffset): string =>
   `the clock of ${spec.machine} ${formatOffset(spec.by)} ${formatFaultInterval(spec)}`;
 
 export const clockOffsetKind = defineFaultKind<ClockOffset>({

@@ -21,7 +21,7 @@ export interface Clog {
  */
 export const clog = (options: Omit<Clog, "kind">): Clog => parseFaultSpec(clogKind, options);
 
-export const clogFault = (spec: Clog): Fault => ({
+const clogFault = (spec: Clog): Fault => ({
   ...targetLinks(spec),
   filter(from, to, delivery, _random, now, message) {
     if (!affectsMessage(spec, from, to, message)) return;
@@ -31,7 +31,7 @@ export const clogFault = (spec: Clog): Fault => ({
   },
 });
 
-export const describeClog = (spec: Clog): string =>
+const describeClog = (spec: Clog): string =>
   `${formatSelectedMessages(spec)} held back ${formatFaultInterval(spec)}, then released`;
 
 export const clogKind = defineFaultKind<Clog>({

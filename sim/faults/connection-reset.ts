@@ -27,7 +27,7 @@ export const connectionReset = (
   options: Omit<ConnectionReset, "kind" | "share"> & { readonly share?: number },
 ): ConnectionReset => parseFaultSpec(connectionResetKind, options);
 
-export const connectionResetFault = (spec: ConnectionReset): Fault => ({
+const connectionResetFault = (spec: ConnectionReset): Fault => ({
   ...targetLinks(spec),
   filter(from, to, delivery, random) {
     if (isOnLinks(spec.between, from, to) && drawFaultChance(spec.share, random))
@@ -35,7 +35,7 @@ export const connectionResetFault = (spec: ConnectionReset): Fault => ({
   },
 });
 
-export const describeConnectionReset = (spec: ConnectionReset): string =>
+const describeConnectionReset = (spec: ConnectionReset): string =>
   `${formatExactPercent(spec.share)} of ${formatAffectedMessages(spec.between)} reset their connection ${formatFaultInterval(spec)}`;
 
 export const connectionResetKind = defineFaultKind<ConnectionReset>({

@@ -26,8 +26,7 @@ export const crashFault = (spec: Crash): Fault => ({
   end: (world) => world.restart(spec.machine),
 });
 
-export const describeCrash = (spec: Crash): string =>
-  `${spec.machine} down ${formatFaultInterval(spec)}`;
+const describeCrash = (spec: Crash): string => `${spec.machine} down ${formatFaultInterval(spec)}`;
 
 export const crashKind = defineFaultKind<Crash>({
   kind: "crash",

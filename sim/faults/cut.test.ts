@@ -38,7 +38,8 @@ test("a machine listed by name overrides the group of its zone", (t) => {
 test("a place in two groups is rejected", (t) => {
   t.throws(() => networkPartition({ groups: [["a"], ["a", "b"]], ...faultWindow }), {
     instanceOf: RangeError,
-    message: 'networkPartition: "groups" lists "a" twice; expected each machine or zone in only one group.',
+    message:
+      'networkPartition: "groups" lists "a" twice; expected each machine or zone in only one group.',
   });
 });
 

@@ -35,7 +35,7 @@ const checkDuplicatePlaces = (placeGroups: Cut["groups"]): string | undefined =>
 export const networkPartition = (options: Omit<Cut, "kind">): Cut =>
   parseFaultSpec(cutKind, options, "networkPartition");
 
-export const cutFault = (spec: Cut): Fault => ({
+const cutFault = (spec: Cut): Fault => ({
   ...targetPlaces(spec, spec.groups.flat(), formatGroups(spec.groups)),
   filter(from, to, delivery) {
     const senderGroup = findGroupIndex(from, spec.groups);
@@ -46,7 +46,7 @@ export const cutFault = (spec: Cut): Fault => ({
   },
 });
 
-export const describeCut = (spec: Cut): string =>
+const describeCut = (spec: Cut): string =>
   `network partition ${formatGroups(spec.groups)} ${formatFaultInterval(spec)}`;
 
 function summarizeCut({ groups }: Cut, name: NamePlaces): string {

@@ -29,7 +29,7 @@ export const duplication = (
   options: Omit<Duplication, "kind" | "share"> & { readonly share?: number },
 ): Duplication => parseFaultSpec(duplicationKind, options);
 
-export const duplicationFault = (spec: Duplication): Fault => ({
+const duplicationFault = (spec: Duplication): Fault => ({
   ...targetLinks(spec),
   filter(from, to, delivery, random) {
     if (!isOnLinks(spec.between, from, to) || !drawFaultChance(spec.share, random)) return;
@@ -38,7 +38,7 @@ export const duplicationFault = (spec: Duplication): Fault => ({
   },
 });
 
-export const describeDuplication = (spec: Duplication): string =>
+const describeDuplication = (spec: Duplication): string =>
   `${formatExactPercent(spec.share)} of ${formatAffectedMessages(spec.between)} duplicated ${formatFaultInterval(spec)}${spec.delay === undefined ? "" : `, with each copy ${formatExactDuration(spec.delay)} late`}`;
 
 export const duplicationKind = defineFaultKind<Duplication>({

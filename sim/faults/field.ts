@@ -18,7 +18,7 @@ type ParseResult<T> = { readonly value: T } | { readonly expected: string };
  * What happens if a field is omitted: the fault is rejected ("refused"), the field gets a default,
  * or it stays undefined ("left-out"), which has the meaning given in `means`.
  */
-export type WhenAbsent<T> =
+type WhenAbsent<T> =
   | { readonly kind: "refused" }
   | { readonly kind: "default"; readonly value: T; readonly source: string }
   | { readonly kind: "left-out"; readonly means: string };

@@ -81,7 +81,7 @@ export function applyHeal(
 export const describeLateHeal = (heal: string): string =>
   `A heal had no effect, because its faults had already ended: ${heal}.`;
 
-export const listActiveFaults = (faults: readonly FaultSpec[], at: Duration): FaultSpec[] =>
+const listActiveFaults = (faults: readonly FaultSpec[], at: Duration): FaultSpec[] =>
   faults.filter(
     (spec) => spec.from < at && at < getFaultEnd(spec) && !isRestartedBefore(spec, at, faults),
   );

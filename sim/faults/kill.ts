@@ -26,8 +26,7 @@ export const killFault = (spec: Kill): Fault => ({
   end: (world) => world.endKill(spec.machine),
 });
 
-export const describeKill = (spec: Kill): string =>
-  `${spec.machine} killed ${formatFaultInterval(spec)}`;
+const describeKill = (spec: Kill): string => `${spec.machine} killed ${formatFaultInterval(spec)}`;
 
 export const killKind = defineFaultKind<Kill>({
   kind: "kill",

@@ -50,7 +50,7 @@ export function findDuplicatePlace(groups: readonly (readonly Place[])[]): Place
  * names before a run but does not know a fault's places, so a partition with a typo would silently
  * do nothing. Schedules are validated earlier, in `unknown-targets.ts`.
  */
-export function assertPlacesExist(world: FaultActions, places: readonly Place[]): void {
+function assertPlacesExist(world: FaultActions, places: readonly Place[]): void {
   for (const place of places) if (world.machinesIn(place).length === 0) world.zoneOf(place);
 }
 

@@ -24,12 +24,12 @@ export const lostUnsyncedWrites = (
   options: Omit<LostUnsyncedWrites, "kind" | "confirmedToo"> & { readonly confirmedToo?: boolean },
 ): LostUnsyncedWrites => parseFaultSpec(lostUnsyncedWritesKind, options);
 
-export const lostUnsyncedWritesFault = (spec: LostUnsyncedWrites): Fault => ({
+const lostUnsyncedWritesFault = (spec: LostUnsyncedWrites): Fault => ({
   ...targetMachine(spec),
   ...createCrashDiskHandlers(spec),
 });
 
-export const describeLostUnsyncedWrites = (spec: LostUnsyncedWrites): string =>
+const describeLostUnsyncedWrites = (spec: LostUnsyncedWrites): string =>
   `a crash of ${spec.machine} loses unflushed writes` +
   `${spec.confirmedToo ? " and writes reported as flushed" : ""} ${formatFaultInterval(spec)}`;
 

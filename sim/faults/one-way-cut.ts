@@ -34,7 +34,7 @@ export const oneWayCutFault = (spec: OneWayPartition): Fault => ({
   },
 });
 
-export const describeOneWayCut = (spec: OneWayPartition): string =>
+const describeOneWayCut = (spec: OneWayPartition): string =>
   `messages from ${formatPlaces(spec.senders)} to ${formatPlaces(spec.receivers)} lost ${formatFaultInterval(spec)}`;
 
 export const oneWayCutKind = defineFaultKind<OneWayPartition>({

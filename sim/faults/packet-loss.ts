@@ -32,7 +32,7 @@ export const packetLoss = (
 export const isRandomLoss = ({ share, message }: PacketLoss): boolean =>
   share > 0 && share < 1 && message === undefined;
 
-export const packetLossFault = (spec: PacketLoss): Fault => ({
+const packetLossFault = (spec: PacketLoss): Fault => ({
   ...targetLinks(spec),
   filter(from, to, delivery, random, _now, message) {
     if (!affectsMessage(spec, from, to, message)) return;
@@ -41,7 +41,7 @@ export const packetLossFault = (spec: PacketLoss): Fault => ({
   },
 });
 
-export const describePacketLoss = (spec: PacketLoss): string =>
+const describePacketLoss = (spec: PacketLoss): string =>
   `${formatExactPercent(spec.share)} of ${formatSelectedMessages(spec, undefined, "packets")} lost ${formatFaultInterval(spec)}`;
 
 export const packetLossKind = defineFaultKind<PacketLoss>({

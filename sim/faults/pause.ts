@@ -19,14 +19,14 @@ export interface Pause {
  */
 export const pause = (options: Omit<Pause, "kind">): Pause => parseFaultSpec(pauseKind, options);
 
-export const pauseFault = (spec: Pause): Fault => ({
+const pauseFault = (spec: Pause): Fault => ({
   ...targetMachine(spec),
   affects: "pause",
   begin: (world) => world.pause(spec.machine),
   end: (world) => world.resume(spec.machine),
 });
 
-export const describePause = (spec: Pause): string =>
+const describePause = (spec: Pause): string =>
   `${spec.machine} paused ${formatFaultInterval(spec)}`;
 
 export const pauseKind = defineFaultKind<Pause>({

@@ -32,7 +32,7 @@ export const priorities = (
   options: Omit<Priorities, "kind" | "delay"> & { readonly delay?: Duration },
 ): Priorities => parseFaultSpec(prioritiesKind, options);
 
-export function prioritiesFault(spec: Priorities): Fault {
+function prioritiesFault(spec: Priorities): Fault {
   const { order, delay } = spec;
   const step = delay / Math.max(1, order.length - 1);
   const findRank = ({ machine, zone }: Endpoint): number => {
@@ -48,7 +48,7 @@ export function prioritiesFault(spec: Priorities): Fault {
   };
 }
 
-export const describePriorities = (spec: Priorities): string =>
+const describePriorities = (spec: Priorities): string =>
   `messages to ${formatPlaces(spec.order)} delayed by priority, by up to ${formatExactDuration(spec.delay)} ` +
   `for the last, ${formatFaultInterval(spec)}`;
 

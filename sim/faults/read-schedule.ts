@@ -36,7 +36,7 @@ export function readSchedule(data: unknown): FaultSpec[] {
   return faults.map(({ spec }) => spec);
 }
 
-export interface TimelineFault {
+interface TimelineFault {
   readonly spec: FaultSpec;
   /** The position of the entry that the fault comes from. */
   readonly index: number;

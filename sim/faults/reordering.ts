@@ -42,7 +42,7 @@ export const reordering = (
   },
 ): Reordering => parseFaultSpec(reorderingKind, options);
 
-export const reorderingFault = (spec: Reordering): Fault => ({
+const reorderingFault = (spec: Reordering): Fault => ({
   ...targetLinks(spec),
   filter(from, to, delivery, random, _now, message) {
     if (!affectsMessage(spec, from, to, message) || !drawFaultChance(spec.share, random)) return;

@@ -21,14 +21,14 @@ export const restart = (
   options: Omit<Restart, "kind" | "until"> & { readonly until?: Duration },
 ): Restart => parseFaultSpec(restartKind, { until: options.from, ...options });
 
-export const restartFault = (spec: Restart): Fault => ({
+const restartFault = (spec: Restart): Fault => ({
   ...targetMachine(spec),
   affects: "processes",
   begin: (world) => world.shutDown(spec.machine),
   end: (world) => world.startUp(spec.machine),
 });
 
-export const describeRestart = (spec: Restart): string =>
+const describeRestart = (spec: Restart): string =>
   spec.from === spec.until
     ? `${spec.machine} restarted at ${formatExactDuration(spec.from)}`
     : `${spec.machine} restarted, down ${formatFaultInterval(spec)}`;

@@ -25,7 +25,7 @@ export const slowDisk = (
 
 const slowDisks = trackActiveFaults<SlowDisk>();
 
-export const slowDiskFault = (spec: SlowDisk): Fault => ({
+const slowDiskFault = (spec: SlowDisk): Fault => ({
   ...targetMachine(spec),
   affects: "disk-operations",
   begin: (world) => world.slowDisk(spec.machine, multiplyFactors(slowDisks.begin(world, spec))),
@@ -35,7 +35,7 @@ export const slowDiskFault = (spec: SlowDisk): Fault => ({
 const multiplyFactors = (specs: readonly SlowDisk[]): number =>
   specs.reduce((product, { factor }) => product * factor, 1);
 
-export const describeSlowDisk = (spec: SlowDisk): string =>
+const describeSlowDisk = (spec: SlowDisk): string =>
   `the disk of ${spec.machine} ${spec.factor} times slower ${formatFaultInterval(spec)}`;
 
 export const slowDiskKind = defineFaultKind<SlowDisk>({

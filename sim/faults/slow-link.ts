@@ -39,7 +39,7 @@ export const slowLink = (
   },
 ): SlowLink => parseFaultSpec(slowLinkKind, options);
 
-export const slowLinkFault = (spec: SlowLink): Fault => ({
+const slowLinkFault = (spec: SlowLink): Fault => ({
   ...targetLinks(spec),
   filter(from, to, delivery, random, _now, message) {
     if (!affectsMessage(spec, from, to, message)) return;
@@ -49,7 +49,7 @@ export const slowLinkFault = (spec: SlowLink): Fault => ({
   },
 });
 
-export const describeSlowLink = (spec: SlowLink): string =>
+const describeSlowLink = (spec: SlowLink): string =>
   `${formatSelectedMessages(spec)} delayed by ${formatExactDuration(spec.delay)} ± ${formatExactDuration(spec.jitter)} ` +
   formatFaultInterval(spec);
 

@@ -21,12 +21,12 @@ export interface TornWrite {
 export const tornWrite = (options: Omit<TornWrite, "kind">): TornWrite =>
   parseFaultSpec(tornWriteKind, options);
 
-export const tornWriteFault = (spec: TornWrite): Fault => ({
+const tornWriteFault = (spec: TornWrite): Fault => ({
   ...targetMachine(spec),
   ...createCrashDiskHandlers(spec),
 });
 
-export const describeTornWrite = (spec: TornWrite): string =>
+const describeTornWrite = (spec: TornWrite): string =>
   `a crash of ${spec.machine} tears the record being written ${formatFaultInterval(spec)}`;
 
 export const tornWriteKind = defineFaultKind<TornWrite>({

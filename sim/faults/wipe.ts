@@ -19,7 +19,7 @@ export interface Wipe {
  */
 export const wipe = (options: Omit<Wipe, "kind">): Wipe => parseFaultSpec(wipeKind, options);
 
-export const wipeFault = (spec: Wipe): Fault => ({
+const wipeFault = (spec: Wipe): Fault => ({
   ...targetMachine(spec),
   begin(world) {
     world.crash(spec.machine);
@@ -28,7 +28,7 @@ export const wipeFault = (spec: Wipe): Fault => ({
   end: (world) => world.restart(spec.machine),
 });
 
-export const describeWipe = (spec: Wipe): string =>
+const describeWipe = (spec: Wipe): string =>
   `${spec.machine} loses its disk at ${formatExactDuration(spec.from)} and restarts empty at ${formatExactDuration(spec.until)}`;
 
 export const wipeKind = defineFaultKind<Wipe>({

@@ -21,7 +21,7 @@ export const zoneOutage = (options: Omit<ZoneOutage, "kind">): ZoneOutage =>
   parseFaultSpec(zoneOutageKind, options);
 
 /** No message filter is needed, because machines without power neither send nor receive. */
-export const zoneOutageFault = (spec: ZoneOutage): Fault => ({
+const zoneOutageFault = (spec: ZoneOutage): Fault => ({
   name: spec.kind,
   about: spec.zone,
   ...toSimTimes(spec),
@@ -36,7 +36,7 @@ export const zoneOutageFault = (spec: ZoneOutage): Fault => ({
   },
 });
 
-export const describeZoneOutage = (spec: ZoneOutage): string =>
+const describeZoneOutage = (spec: ZoneOutage): string =>
   `outage of zone ${spec.zone} ${formatFaultInterval(spec)}`;
 
 export const zoneOutageKind = defineFaultKind<ZoneOutage>({

@@ -236,7 +236,7 @@ export class Delivery {
 }
 
 /** Returns the processor time that the role declares for the message, or 0 if it declares none. */
-export function getServiceTime(instance: RoleInstance, message: AnyMessage): Duration {
+function getServiceTime(instance: RoleInstance, message: AnyMessage): Duration {
   const { role } = instance;
   if (role.serviceTime === undefined) return 0 as Duration;
   const serviceTime = role.serviceTime(message, instance.setup);

@@ -192,7 +192,7 @@ function toCheckWindow(mode: SimulationOptions["mode"]): CheckWindow {
  * Throws a RangeError for duplicate or unknown names and invalid fault times, which would otherwise
  * fail later in the run.
  */
-export function validateSimulationOptions(options: SimulationOptions): void {
+function validateSimulationOptions(options: SimulationOptions): void {
   const { machines, placements, hostable, faults, mode } = options;
   if (typeof mode !== "object")
     requireKnownName(new Set(["fast", "check"]), mode, "unknown simulation mode");

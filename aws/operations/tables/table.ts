@@ -77,7 +77,7 @@ export interface Table {
   readonly counts?: TableCounts;
 }
 
-export interface TableCounts {
+interface TableCounts {
   readonly at: number;
   readonly table: TableStats;
   readonly indexes: Readonly<Record<string, TableStats>>;

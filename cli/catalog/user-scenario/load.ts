@@ -47,7 +47,7 @@ export async function loadUserScenario(
 }
 
 /** The runs of these targets are generated even without `fuzz`. */
-export const isGenerated = (target: CustomTarget): target is System | FuzzGenerator =>
+const isGenerated = (target: CustomTarget): target is System | FuzzGenerator =>
   typeof target === "function" || isProtocol(target);
 
 /** The scenarios of each module, by name. A sweep looks up its scenario for every run. */
@@ -103,11 +103,7 @@ async function toGeneratedScenario(
 }
 
 /** Builds and deploys a scenario, and reports any error as an error in the user's file. */
-export function validateUserScenario(
-  directory: string,
-  path: string,
-  build: () => Scenario,
-): Scenario {
+function validateUserScenario(directory: string, path: string, build: () => Scenario): Scenario {
   try {
     const built = build();
     validateLead(built);

@@ -50,7 +50,7 @@ export interface Coverage {
   readonly sometimes: readonly SometimesCount[];
 }
 
-export interface SometimesCount extends CaseProperty {
+interface SometimesCount extends CaseProperty {
   readonly scenario: string;
   readonly runs: number;
   /** The number of runs that satisfied the property, out of `runs`. */

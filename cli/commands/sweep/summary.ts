@@ -53,7 +53,7 @@ export interface Summary extends Partial<Pick<Study, "outcome" | "points">> {
   readonly idle: readonly (CaseProperty & { readonly scenario: string })[];
 }
 
-export interface ScenarioCount {
+interface ScenarioCount {
   readonly scenario: string;
   readonly runs: number;
   readonly broken: number;

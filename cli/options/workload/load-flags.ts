@@ -51,7 +51,7 @@ export function readTableAndWorkload(
   };
 }
 
-export function readWorkloadFlags(flags: LoadFlags): Pick<RunFile, "load"> {
+function readWorkloadFlags(flags: LoadFlags): Pick<RunFile, "load"> {
   const specified = workloadFlagNames.flatMap((name) => {
     const text = flags[name];
     if (text === undefined) return [];

@@ -52,7 +52,7 @@ export const isAnsweredRead = ({ kind, outcome }: Operation): boolean =>
   kind === "get" && outcome === "ok";
 
 /** Removes an operation's level, so that checks treat it as linearizable. */
-export const asStrong = (operation: Operation): Operation => {
+const asStrong = (operation: Operation): Operation => {
   const { kind, promised, consistency } = operation;
   if (kind !== "get" && promised === undefined && consistency === undefined) return operation;
   const { promised: _, consistency: __, ...rest } = operation;

@@ -19,7 +19,7 @@ export interface EtcdRecord {
 }
 
 /** A write that a watch reported in `watch.json`. It took effect, whichever client sent it. */
-export interface EtcdEvent {
+interface EtcdEvent {
   readonly key: string;
   readonly value: string;
   readonly revision: number;

@@ -23,7 +23,7 @@ export interface TransactionVerdict {
   readonly anomalies: readonly NamedAnomaly[];
 }
 
-export interface NamedAnomaly {
+interface NamedAnomaly {
   readonly name: string;
   /** The anomaly's common name, such as "write skew", if it has one. */
   readonly called: string | undefined;

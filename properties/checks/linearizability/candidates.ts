@@ -38,7 +38,7 @@ export interface Candidates<Call> {
 }
 
 /** The optional candidates, indexed by when the search should consider them. */
-export interface OptionalCalls {
+interface OptionalCalls {
   /** The calls that have an effect only in certain states, indexed by each of those states. */
   readonly tied: ReadonlyMap<number, readonly number[]>;
   /** The calls that are not in `tied`. */

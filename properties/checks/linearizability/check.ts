@@ -15,7 +15,7 @@ import { guessOrder } from "./quick-order.ts";
 import { replay } from "./replay.ts";
 
 /** A sequence of call indexes. */
-export type Order = readonly number[] | Int32Array;
+type Order = readonly number[] | Int32Array;
 
 export type LinearizabilityResult =
   /** A legal order for each part, verified by replay. */

@@ -99,7 +99,7 @@ function findCoreInWindow<Call>(
 }
 
 /** Whether these calls alone are known to contradict each other. */
-export type Contradicts = (calls: readonly number[]) => boolean;
+type Contradicts = (calls: readonly number[]) => boolean;
 
 /**
  * How many of the calls that returned before `stuck` was invoked are tried as the conflicting call.
@@ -112,7 +112,7 @@ const maxSuspects = 16;
  * write that produced that result, and an earlier call that shows that the write was already
  * overwritten. Returns undefined if the violation has another form.
  */
-export function findSimpleCore<Call>(
+function findSimpleCore<Call>(
   part: Part<Call>,
   model: Model<unknown, Call>,
   stuck: number,

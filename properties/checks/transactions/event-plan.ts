@@ -6,7 +6,7 @@ import type { RegisterIndex } from "./register-index.ts";
 export const initialStateEvent = -1;
 
 /** An event that takes effect atomically. */
-export interface PlannedEvent {
+interface PlannedEvent {
   readonly transaction: number;
   /** The event's reads. `from` is the event that wrote the value, or `initialStateEvent`. */
   readonly reads: readonly { readonly key: number; readonly from: number }[];

@@ -16,7 +16,7 @@ export interface KeyVersions {
   readonly late: readonly number[];
 }
 
-export interface ReadColumns {
+interface ReadColumns {
   readonly transaction: readonly number[];
   /** The key's number. */
   readonly key: readonly number[];

@@ -33,7 +33,7 @@ export interface RegisterWrites {
  * transaction with an unknown outcome (status "info") may take effect at any later time, so it
  * follows the earlier transactions of its process but forms its own session.
  */
-export interface Sessions {
+interface Sessions {
   /** 1 for each transaction that committed, or that another transaction read from. */
   readonly isIncluded: Uint8Array;
   /** Each transaction's predecessor in its process, or -1. */

@@ -143,7 +143,7 @@ function explainStep(
  * are sorted by the start time of their transaction. A relay, an auxiliary node that stands in for
  * many edges, is placed just before the earliest event that it leads to.
  */
-export function guessEventOrder(
+function guessEventOrder(
   { events }: EventPlan,
   graph: Digraph,
   transactions: readonly Transaction<unknown>[],

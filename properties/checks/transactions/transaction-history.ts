@@ -65,7 +65,7 @@ export interface Transaction<Operation = ListOperation | RegisterOperation> {
   readonly operations: readonly Operation[];
 }
 
-export interface TransactionHistory<Operation = ListOperation | RegisterOperation> {
+interface TransactionHistory<Operation = ListOperation | RegisterOperation> {
   readonly transactions: readonly Transaction<Operation>[];
 }
 

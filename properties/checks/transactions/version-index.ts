@@ -7,7 +7,7 @@ import type {
 } from "./transaction-history.ts";
 
 /** The operations on one key that have a known version, as parallel arrays in history order. */
-export interface VersionColumns {
+interface VersionColumns {
   readonly transaction: number[];
   /** The index of the operation within its transaction. */
   readonly place: number[];

@@ -50,9 +50,7 @@ const sharesCells = (one: Row, other: Row): boolean =>
   one.cells.every((cell, index) => cell === other.cells[index]);
 
 /** The number of replicas per key, across all data centers. */
-export function countExpectedReplicas(
-  views: readonly { readonly state: Readonly<NodeState> }[],
-): number {
+function countExpectedReplicas(views: readonly { readonly state: Readonly<NodeState> }[]): number {
   const setup = views[0]?.state.setup;
   return setup === undefined ? 0 : listReplicaCounts(setup).reduce((sum, each) => sum + each, 0);
 }
@@ -70,7 +68,7 @@ export function listReplicaCounts(setup: NodeSetup): readonly number[] {
  * Whether the expected number of replicas have the same row. After a ring change, former replicas
  * may still hold stale rows.
  */
-export function doReplicasAgree(rows: readonly string[], expected: number): boolean {
+function doReplicasAgree(rows: readonly string[], expected: number): boolean {
   const countByRow = new Map<string, number>();
   for (const row of rows) countByRow.set(row, (countByRow.get(row) ?? 0) + 1);
   return Math.max(...countByRow.values()) >= expected;

@@ -26,8 +26,7 @@ import { listHeld } from "./copies.ts";
 import { isSameVersion } from "./rules/version-replacement.ts";
 import { computeAntiEntropyTime, computeGossipTime, dynamoTiming } from "./timing.ts";
 
-export const getSetup = ({ world }: RunConditions): NodeSetup =>
-  world.instancesOf(node)[0]!.state.setup;
+const getSetup = ({ world }: RunConditions): NodeSetup => world.instancesOf(node)[0]!.state.setup;
 
 export const countWiped = ({ faults }: Pick<RunConditions, "faults">): number =>
   new Set(faults.flatMap((fault) => (fault.kind === "wipe" ? [fault.machine] : []))).size;

@@ -101,7 +101,7 @@ function followSinglePartitionWrites() {
   };
 }
 
-export interface TransactionWrite {
+interface TransactionWrite {
   readonly id: TransactionId;
   /** The item's name as it appears in histories. */
   readonly item: string;
@@ -113,7 +113,7 @@ export interface TransactionWrite {
  * function must be called, in log order, with every committed record of a table that uses
  * transactions.
  */
-export function followTransactionWrites(): (
+function followTransactionWrites(): (
   table: string,
   record: LogRecord,
 ) => TransactionWrite | undefined {

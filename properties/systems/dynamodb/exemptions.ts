@@ -274,7 +274,7 @@ export const latePrepares: Exemption = ({ world, marks, lastMarked, loadEnds, se
     : undefined;
 };
 
-export const blockedFinalReads: Exemption = ({ history, settings }) => {
+const blockedFinalReads: Exemption = ({ history, settings }) => {
   const failed = settings.readsBypassPrepared === "off" ? classifyFinalReads(history).failed : [];
   return failed.length > 0 && failed.every(({ error }) => error === "transaction-conflict")
     ? "with readsBypassPrepared=off, the read that discovers a stalled transaction is rejected"

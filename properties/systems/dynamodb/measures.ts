@@ -45,7 +45,7 @@ export function computeDynamodbMetrics({ history, marks }: HistoryAndMarks): Mea
  * `unprocessedItems` counts only items of partially successful batches, which are retried only if
  * the application checks for them. Returns no metrics for a workload without batches.
  */
-export function computeBatchMetrics(operations: readonly Operation[]): Record<string, Measure> {
+function computeBatchMetrics(operations: readonly Operation[]): Record<string, Measure> {
   const batches = new Map<RequestId, { done: number; left: number }>();
   for (const { batch, outcome, completed } of operations) {
     if (batch === undefined) continue;
@@ -69,7 +69,7 @@ export function computeBatchMetrics(operations: readonly Operation[]): Record<st
  * `gsiWcuPerPut` is the GSIs' part. `throttledByGsi` counts the writes throttled by GSI back
  * pressure. Returns no metrics if no table has an index.
  */
-export function computeIndexMetrics(operations: readonly Operation[]): Record<string, Measure> {
+function computeIndexMetrics(operations: readonly Operation[]): Record<string, Measure> {
   const puts = operations.filter(
     ({ kind, indexUnits }) => kind === "put" && indexUnits !== undefined,
   );
@@ -97,7 +97,7 @@ const metricsByReason: readonly (readonly [reason: DynamoDbRejectionReason, metr
 ];
 
 /** Counts the rejections by reason. Reasons that did not occur are omitted. */
-export function countSizeLimitErrors(operations: readonly Operation[]): Measures {
+function countSizeLimitErrors(operations: readonly Operation[]): Measures {
   const counts = new Map<string, number>();
   for (const operation of operations) {
     const error = getErrorCause(operation);

@@ -48,7 +48,7 @@ const setting = (
   isDefault = true,
 ): SettingUsed => ({ name, value, unit: "time", isDefault, meaning, source });
 
-export const settings: readonly SettingUsed[] = [
+const settings: readonly SettingUsed[] = [
   setting(
     "leaderLease",
     "2s",

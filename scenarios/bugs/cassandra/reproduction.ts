@@ -44,7 +44,7 @@ const fastTimers: Partial<Config> = {
 /** A connection would hide these faults from the protocol. */
 const messageFaults: readonly string[] = ["packet-loss", "duplication", "reordering"];
 
-export const createReproduction = ({
+const createReproduction = ({
   faults = [],
   config = {},
   workload = defaultWorkload,

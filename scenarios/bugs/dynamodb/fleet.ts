@@ -53,7 +53,7 @@ const crashedNode: Reproduction = {
 /** The node returns with all of its in-memory state. */
 const pausedNode: Reproduction = { ...crashedNode, faults: [pause(outage)] };
 
-export const healingReproductions: Readonly<Record<keyof typeof healingBugs, Reproduction>> = {
+const healingReproductions: Readonly<Record<keyof typeof healingBugs, Reproduction>> = {
   "log-replica-counts-before-it-has-the-log": crashedNode,
   "removed-replica-still-counts": pausedNode,
   "half-of-an-even-group-is-a-majority": crashedNode,

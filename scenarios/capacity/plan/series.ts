@@ -73,4 +73,4 @@ export function toCapacitySeries(recorder: SeriesRecorder, isOnDemand: boolean):
   };
 }
 
-export const roundUnits = (units: number): number => Math.round(units * 100) / 100;
+const roundUnits = (units: number): number => Math.round(units * 100) / 100;

@@ -8,7 +8,7 @@ import { createCoverageGuide, withExtraFaults } from "../guided-search/guide.ts"
 import type { Scenario } from "../scenario.ts";
 import { type BugRun, runReproduction } from "./run-reproduction.ts";
 
-export interface SeedSearchResult {
+interface SeedSearchResult {
   /** Number of seeds tried. Undefined if the limit was reached without finding the bug. */
   readonly seeds: number | undefined;
   /** Total events over all runs of the search. */

@@ -15,7 +15,7 @@ import type { RandomStream } from "../../../sim/kernel/random/random.ts";
 import { type Duration, ms, toSeconds } from "../../../sim/kernel/time.ts";
 
 /** A value of `randomFaults.triggered` or of `randomFaults.messageFaults`. */
-export type FaultMode = "never" | "also" | "only" | MessageFaultForm;
+type FaultMode = "never" | "also" | "only" | MessageFaultForm;
 
 export interface BusyPeriod {
   readonly length: Duration;

@@ -44,7 +44,7 @@ export function* searchByChunks<T>(
  * Tries to remove each chunk of `size` elements. It starts at the end, because removing a later
  * event cannot disturb an earlier one.
  */
-export function* removeEachChunk<T>(items: readonly T[], size: number): ListSearch<T> {
+function* removeEachChunk<T>(items: readonly T[], size: number): ListSearch<T> {
   let remaining = items;
   for (let end = remaining.length; end > 0; end -= size) {
     const candidate = [...remaining.slice(0, Math.max(0, end - size)), ...remaining.slice(end)];

@@ -36,7 +36,7 @@ export interface ScriptStep {
   readonly says: string;
 }
 
-export interface ScriptTenant {
+interface ScriptTenant {
   readonly name: string;
   /** Number of clients in each zone. */
   readonly zones: Readonly<Record<string, number>>;

@@ -206,7 +206,7 @@ const isNumeric = ({ chosen, property: name }: ShrinkTarget): boolean =>
       (property.kind === "figure" || ("isNumeric" in property && property.isNumeric)),
   );
 
-export function measureRunSize({ script }: Pick<FailingScript, "script">): RunSize {
+function measureRunSize({ script }: Pick<FailingScript, "script">): RunSize {
   const tenantClients = script.tenants.flatMap(({ zones }) => Object.values(zones));
   const zoneClients = script.zones.map(({ clients = 0 }) => clients);
   return {
@@ -223,7 +223,7 @@ export function measureRunSize({ script }: Pick<FailingScript, "script">): RunSi
  *
  * @param maxChunks limits the effort; see `removeChunks`
  */
-export function shrinkOperations(
+function shrinkOperations(
   failure: FailingScript,
   _target: ShrinkTarget,
   trials: Trials,

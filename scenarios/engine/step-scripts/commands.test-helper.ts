@@ -6,7 +6,7 @@ import type { Stage } from "./manual-kernel.test-helper.ts";
 import { settle } from "./settle.test-helper.ts";
 import { copy, deliver, drop, release } from "./traffic.test-helper.ts";
 
-export interface Command {
+interface Command {
   readonly example: string;
   /** Maximum number of arguments. Defaults to unlimited. */
   readonly most?: number;

@@ -5,7 +5,7 @@
  */
 
 /** A line between blocks that is empty or starts with `#`. */
-export interface Remark {
+interface Remark {
   readonly kind: "remark";
   readonly line: string;
 }

@@ -109,7 +109,7 @@ function generateFaults({ faults = {} }: ScenarioOptions, base: Scenario): Arbit
  * Returns a copy of the scenario that fast-check prints as text, with one line for each request and
  * fault.
  */
-export const withReadableOutput = (scenario: Scenario): Scenario =>
+const withReadableOutput = (scenario: Scenario): Scenario =>
   Object.assign({ ...scenario }, { [fc.toStringMethod]: () => formatScenario(scenario) });
 
 function formatScenario({ topology, workload, faults, duration, cases }: Scenario): string {

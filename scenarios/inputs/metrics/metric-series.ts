@@ -9,7 +9,7 @@ export interface DataPoint {
 }
 
 /** The metrics that describe the demand on a table or GSI. */
-export const demandMetrics = [
+const demandMetrics = [
   "ConsumedReadCapacityUnits",
   "ConsumedWriteCapacityUnits",
   "ReadThrottleEvents",

@@ -186,7 +186,7 @@ export function buildColumns(
  * Creates a function that returns an entry's item size. An entry without a size uses the first size
  * that the log gives for the same item, or the key's size if there is none.
  */
-export function createItemSizeLookup(
+function createItemSizeLookup(
   entries: Iterable<LogEntry>,
   hasMissingSizes: boolean,
   getKeyIndex: (key: string) => number,

@@ -200,7 +200,7 @@ const sampleLength = 1 << 16;
  *
  * @throws RangeError if a required column is missing, or an entry is too large
  */
-export function readEntries(chunks: Iterable<string>, table: LogTable = {}): ParsedLog {
+function readEntries(chunks: Iterable<string>, table: LogTable = {}): ParsedLog {
   const iterator = chunks[Symbol.iterator]();
   const first: string[] = [];
   let length = 0;

@@ -32,7 +32,7 @@ export interface ScalingPolicy {
   >;
 }
 
-export type ScalingLimits = Omit<ScalingRule, "index" | "kind">;
+type ScalingLimits = Omit<ScalingRule, "index" | "kind">;
 
 export interface ScalableTarget extends ScalingResource {
   /** Omitted for a policy or scheduled action whose target is not in the file. */

@@ -8,7 +8,7 @@ import { type Block, type LocalModule, resolveLocalSource } from "./terraform-fi
 import { formatAddress } from "./terraform-resource.ts";
 
 /** The state that all modules of a configuration share. */
-export interface EvaluationContext extends Pick<HclContext, "budget" | "parse"> {
+interface EvaluationContext extends Pick<HclContext, "budget" | "parse"> {
   readonly secrets: Secrets;
   readonly workspace: string | undefined;
   /** The `module` blocks above the root module that call it. Their arguments are not evaluated. */

@@ -24,7 +24,7 @@ const defaultWorkload = {
 } as const;
 
 const defaultItemBytes = 1_000;
-export const defaultSortKeys = 10;
+const defaultSortKeys = 10;
 
 /** Returns the workload that the workload options start from. It names no table yet. */
 export function createTableWorkload(table: DescribedTable): DrawnWorkload {

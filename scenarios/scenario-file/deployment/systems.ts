@@ -51,7 +51,7 @@ export interface FileSystem {
   readonly expect?: Entry | undefined;
 }
 
-export interface FileLevel {
+interface FileLevel {
   readonly entry: Entry;
   /** The level as `--systems` spells it, such as "w:1+local". */
   readonly text: string;

@@ -1,6 +1,6 @@
-import { checkAliases } from "../../../properties/results/check-aliases.ts";
 import { readFileSync, writeFileSync } from "node:fs";
 import test from "ava";
+import { checkAliases } from "../../../properties/results/check-aliases.ts";
 import { systemNames } from "../../systems/registry/databases.ts";
 import { buildScenario } from "../build-scenario.ts";
 import { listChecks } from "../expect/checks.ts";

@@ -72,7 +72,7 @@ export function suggestLevel(input: string, known: readonly string[]): string {
 export const findIgnoringCase = (names: object, input: string): string | undefined =>
   Object.keys(names).find((name) => name.toLowerCase() === input.toLowerCase());
 
-export function applyLevel(call: AnyCall, { reads, writes }: ConsistencyLevel): AnyCall {
+function applyLevel(call: AnyCall, { reads, writes }: ConsistencyLevel): AnyCall {
   switch (call.kind) {
     case "get":
     case "query":

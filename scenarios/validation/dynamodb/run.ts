@@ -19,7 +19,7 @@ import { placeOnOwnMachine } from "../model.ts";
 
 export const table = "items";
 
-export interface Step {
+interface Step {
   /** The time between the previous response and this request. */
   readonly wait: Duration;
   readonly request: Request | Batch;

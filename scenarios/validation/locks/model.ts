@@ -65,7 +65,7 @@ export interface LockCounts {
 }
 
 /** Runs a single server with an instant disk, so that transactions wait only for locks. */
-export function runLocks(config: LocksConfig, { samples, seed }: SampleOptions): LockCounts {
+function runLocks(config: LocksConfig, { samples, seed }: SampleOptions): LockCounts {
   const system = relational({
     engine: "mysql",
     synchronousStandbys: 0,

@@ -50,7 +50,7 @@ export function createWorkloadKeyState(
 }
 
 /** True if keys are generated during the run, so that only the creating client knows them. */
-export const generatesKeys = ({ keys, sort }: KeyLayout): boolean =>
+const generatesKeys = ({ keys, sort }: KeyLayout): boolean =>
   isGeneratedSortKey(sort) ||
   unwrapKeyChoice(keys).kind === "auto-increment" ||
   unwrapKeyChoice(keys).kind === "handed-out";

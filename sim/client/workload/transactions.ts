@@ -143,7 +143,7 @@ export const listAccounts = (
   Array.from({ length: accounts }, (_, number) => getAccountKey(table, number));
 
 /** Returns a put that creates this client's next account, or undefined if none is left. */
-export function openAccount(
+function openAccount(
   workload: Pick<DrawnWorkload, "table" | "valueBytes">,
   { accounts, opening }: TransferOptions,
   keys: KeyState,

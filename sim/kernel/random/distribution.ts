@@ -204,9 +204,7 @@ const maxSample = 0x4_0000_0000_0000;
  * quantiles and consume one u32. One sample in 128 falls in a tail, consumes a second u32, and is
  * exact down to a probability of 2^-64.
  */
-export function tableSampler(
-  quantile: QuantileFunction,
-): (random: Pick<RandomStream, "u32">) => Duration {
+function tableSampler(quantile: QuantileFunction): (random: Pick<RandomStream, "u32">) => Duration {
   const table = new Float64Array(cells + 1);
   for (let edge = endCells; edge <= cells - endCells; edge += 1) {
     table[edge] = quantile(edge / cells, (cells - edge) / cells);

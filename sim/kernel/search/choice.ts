@@ -4,7 +4,7 @@
  * sends an external request ("ask").
  */
 
-export const choiceKinds = ["deliver", "lose", "flush", "fire", "crash", "restart", "ask"] as const;
+const choiceKinds = ["deliver", "lose", "flush", "fire", "crash", "restart", "ask"] as const;
 
 export interface Choice {
   readonly kind: (typeof choiceKinds)[number];

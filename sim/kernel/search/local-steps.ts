@@ -14,7 +14,7 @@ import type { ExternalRequest } from "./environment.ts";
 import { Interner } from "./interner.ts";
 
 /** Enumerates every combination of a handler's random picks, starting with all zeros. */
-export class PickPaths {
+class PickPaths {
   private readonly picks: number[] = [];
   private readonly counts: number[] = [];
   private at = 0;

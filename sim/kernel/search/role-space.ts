@@ -31,7 +31,7 @@ import { TriedStep } from "./tried-step.ts";
 const maxSteps = 10_000;
 
 /** Returns the state reached from `row` once all messages and writes have completed. */
-export function runToQuiescence(row: Int32Array, expand: StateSpace["expand"]): Int32Array {
+function runToQuiescence(row: Int32Array, expand: StateSpace["expand"]): Int32Array {
   const current = Int32Array.from(row);
   const next = new Int32Array(row.length);
   for (let steps = 0; steps < maxSteps; steps++) {

@@ -145,7 +145,7 @@ export class Rows {
 const span = 1 << 26;
 
 /** Interns lists of integers. The empty list has ID 0. */
-export class NumberLists {
+class NumberLists {
   private readonly lists: (readonly number[])[] = [[]];
   private readonly numbers = new Map<string, number>([["", 0]]);
   private readonly withCache = new Map<number, number>();

@@ -25,7 +25,7 @@ export interface SearchResult {
   readonly counterExample: CounterExample | undefined;
 }
 
-export interface CounterExample {
+interface CounterExample {
   /** The description of the violation. */
   readonly wrong: string;
   readonly choices: readonly number[];
@@ -125,7 +125,7 @@ class SearchState {
 const initialRowCapacity = 1 << 10;
 
 /** One level of the search: fixed-width rows, stored contiguously in one array. */
-export class RowQueue {
+class RowQueue {
   count = 0;
   private readonly width: number;
   private numbers: Int32Array;

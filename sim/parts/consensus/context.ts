@@ -54,7 +54,7 @@ export interface Store<Record extends Entry> {
 }
 
 /** Snapshots of the store, which replace the log records that produced it. */
-export interface Snapshots<Record extends Entry> {
+interface Snapshots<Record extends Entry> {
   /**
    * Called after the commit position advances from `before`. It may write a checkpoint and truncate
    * the log.

@@ -80,7 +80,7 @@ export interface Outdated {
 }
 
 /** Follower to its peers: asks whether they can reach the leader. */
-export interface AskLeaderHealth {
+interface AskLeaderHealth {
   readonly kind: "ask-leader-health";
 }
 
@@ -127,7 +127,7 @@ export interface RecoveryMessage {
  * From a member that lost its disk to its peers: asks for the highest ballot that each has
  * promised.
  */
-export interface Recover extends RecoveryMessage {
+interface Recover extends RecoveryMessage {
   readonly kind: "recover";
 }
 

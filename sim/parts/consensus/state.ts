@@ -45,7 +45,7 @@ export interface MembershipState {
  * and is checking with its peers. `waiting`: it was elected and replicates, but does not serve
  * until the old lease expires.
  */
-export type MemberRole =
+type MemberRole =
   | "joining"
   | "recovering"
   | "follower"
@@ -54,7 +54,7 @@ export type MemberRole =
   | "waiting"
   | "leader";
 
-export interface BallotState<Record extends Entry> {
+interface BallotState<Record extends Entry> {
   role: MemberRole;
   /** The highest ballot promised. The member rejects lower ballots. */
   promised: Ballot;
@@ -87,7 +87,7 @@ export interface BallotState<Record extends Entry> {
 }
 
 /** A follower's record of consecutive heartbeats that report the same expired lease. */
-export interface LeaseLapse {
+interface LeaseLapse {
   readonly ballot: Ballot;
   /** On the leader's clock. It changes with every renewal, so it identifies the lapse. */
   readonly expiredAt: LocalTime;
@@ -119,7 +119,7 @@ export interface Candidacy<Record extends Entry> {
   committed: Lsn;
 }
 
-export interface LeaseState {
+interface LeaseState {
   /**
    * The leases that this member has granted. The ballot is `noBallot` if the holder is no longer
    * known.
@@ -134,7 +134,7 @@ export interface LeaseState {
   released: Ballot;
 }
 
-export interface LeaderState {
+interface LeaderState {
   /**
    * The position of this leader's first record. It serves once that record, and so every earlier
    * one, is committed.

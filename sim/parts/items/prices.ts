@@ -152,7 +152,7 @@ export const commitments: readonly Commitment[] = [
 /** One account's usage in one month. Omitted items were not used. */
 export type Consumption = { readonly [Name in Chargeable]?: number };
 
-export interface BillLine {
+interface BillLine {
   readonly item: Chargeable;
   /** The units used, including free units. */
   readonly used: number;
@@ -179,7 +179,7 @@ function computeBillLine(item: Chargeable, used: number, { nanodollars, free }: 
   return [{ item, used, nanodollars: Math.round(Math.max(0, used - free) * nanodollars) }];
 }
 
-export const toDollars = (nanodollars: number): number => nanodollars / 1_000_000_000;
+const toDollars = (nanodollars: number): number => nanodollars / 1_000_000_000;
 
 /**
  * Returns the one-time charge in dollars for raising warm throughput by these units per second.

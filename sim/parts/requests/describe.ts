@@ -46,7 +46,7 @@ const describeBatchEntry = (request: Batched): string =>
   request.kind === "get" ? `r${request.request} ${itemName(request)}` : describeRequest(request);
 
 /** Examples: "put key-1=42", "condition-check key-2 if exists". */
-export function describeAction(action: TransactAction | ChangeAction): string {
+function describeAction(action: TransactAction | ChangeAction): string {
   if (action.kind === "change-document") {
     return `${action.change.write.kind}-document ${itemName(action)}`;
   }

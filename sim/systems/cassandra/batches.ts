@@ -246,7 +246,7 @@ export function replayBatches(state: NodeState, at: LocalTime, effects: Cassandr
  * racks if possible (`ReplicaPlans`). An empty result means that the batch cannot be logged. At
  * level ANY, or in a data center of one node, the coordinator logs it itself.
  */
-export function chooseBatchLogNodes(
+function chooseBatchLogNodes(
   state: NodeState,
   level: WriteLevel,
   effects: CassandraEffects,

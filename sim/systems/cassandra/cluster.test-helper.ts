@@ -12,7 +12,7 @@ import { emptyRow, itemValue } from "./rows.ts";
 import { type Config, configure } from "./settings.ts";
 import type { Cluster, NodeState } from "./state.ts";
 
-export const key = "k";
+const key = "k";
 const client = "client" as Address;
 
 const answerKinds: readonly string[] = ["found", "promise", "accept", "written"];

@@ -193,7 +193,7 @@ export function noteAlive(state: NodeState, node: Address, effects: CassandraEff
  * Returns phi: -log10 of the probability that a heartbeat arrives this late, assuming exponentially
  * distributed intervals.
  */
-export const computePhi = (
+const computePhi = (
   { intervals, total }: Pick<Peer, "intervals" | "total">,
   silence: number,
 ): number => (silence * intervals) / (total * Math.LN10);

@@ -178,7 +178,7 @@ export interface KeyedAcceptor {
 }
 
 /** Acknowledges that streamed rows are durable. */
-export interface Streamed {
+interface Streamed {
   readonly kind: "streamed";
   readonly stream: number;
 }

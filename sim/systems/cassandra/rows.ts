@@ -34,7 +34,7 @@ export interface Share {
 export type Shares = Readonly<Record<Address, Share>>;
 
 /** A deletion of the whole row. */
-export interface Tombstone {
+interface Tombstone {
   readonly stamp: number;
   /** The coordinator's local time of the deletion, from which `gc_grace_seconds` is measured. */
   readonly since: LocalTime;
@@ -108,7 +108,7 @@ function mergeCells(one: readonly Cell[], other: readonly Cell[]): readonly Cell
  * Resolves two writes of one column. In order of precedence, the winner has the higher timestamp,
  * is a delete, has a TTL, expires later, has the shorter TTL, or has the greater value by bytes.
  */
-export function reconcileCells(one: Cell, other: Cell): Cell {
+function reconcileCells(one: Cell, other: Cell): Cell {
   if (one.shares !== undefined && other.shares !== undefined) return mergeCounterCells(one, other);
   if (one.stamp !== other.stamp) return one.stamp > other.stamp ? one : other;
   if ((one.value === undefined) !== (other.value === undefined)) {

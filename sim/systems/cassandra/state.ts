@@ -90,7 +90,7 @@ export interface ReadCall extends CoordinatedRequest {
   slowAt: LocalTime | undefined;
 }
 
-export interface ReplicaReadResult {
+interface ReplicaReadResult {
   readonly from: Address;
   readonly digest: string;
   readonly row: Row | undefined;
@@ -175,7 +175,7 @@ export interface SearchCall {
   readonly found: Map<string, Map<Address, Row>>;
 }
 
-export interface Repair {
+interface Repair {
   readonly ranges: readonly number[];
   readonly replicas: readonly Address[];
   readonly trees: Map<Address, readonly NodeHash[]>;
@@ -200,7 +200,7 @@ export interface Handoff {
 }
 
 /** The page of hints that a node is sending to one target. */
-export interface HintDispatch {
+interface HintDispatch {
   /** The next hint is last. */
   unsent: number[];
   readonly unacknowledged: Set<number>;
@@ -210,7 +210,7 @@ export interface HintDispatch {
 }
 
 /** A coordinator's read latencies, as a histogram whose weights decay. */
-export interface ReadLatencies {
+interface ReadLatencies {
   readonly weights: number[];
   /** The gossip rounds since the last update. */
   rounds: number;

@@ -59,9 +59,9 @@ export interface EnactorState {
   isHalted: boolean;
 }
 
-export const nextEnactorRequestId = (state: EnactorState): number => state.requestCount + 1;
+const nextEnactorRequestId = (state: EnactorState): number => state.requestCount + 1;
 
-export function sendEnactorRequest(
+function sendEnactorRequest(
   state: EnactorState,
   request: EnactorRequest,
   effects: DnsEffects,
@@ -71,10 +71,7 @@ export function sendEnactorRequest(
   sendPendingRequest(state, effects);
 }
 
-export function sendPendingRequest(
-  { pendingRequest, setup }: EnactorState,
-  effects: DnsEffects,
-): void {
+function sendPendingRequest({ pendingRequest, setup }: EnactorState, effects: DnsEffects): void {
   if (pendingRequest === undefined) return;
   effects.send(setup.dns, pendingRequest);
   effects.setTimer("limit", setup.config.enactorRequestTimeout, setup.config.enactorRequestTimeout);
@@ -187,12 +184,12 @@ function giveUp(state: EnactorState, reason: string, effects: DnsEffects): void 
  * older. As in the 2025 incident, it assumes that such old plans are no longer in use (PES25, AWS's
  * post-event summary).
  */
-export function beginCleanUp(state: EnactorState, effects: DnsEffects): void {
+function beginCleanUp(state: EnactorState, effects: DnsEffects): void {
   effects.mark("plan-applied");
   sendEnactorRequest(state, { kind: "list", number: nextEnactorRequestId(state) }, effects);
 }
 
-export function onListed(
+function onListed(
   state: EnactorState,
   { stored, referenced }: ListResponse,
   effects: DnsEffects,

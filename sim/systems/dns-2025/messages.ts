@@ -17,7 +17,7 @@ import type { Request, Response } from "../../parts/requests/operation.ts";
 export type RecordChangeOutcome = "done" | "overtaken" | "no-such-plan" | "inconsistent";
 
 /** Load balancer to planner: a heartbeat. */
-export interface Beat {
+interface Beat {
   readonly kind: "beat";
 }
 
@@ -29,7 +29,7 @@ export interface Store {
 }
 
 /** DNS service to planner: the newest stored generation. */
-export interface Stored {
+interface Stored {
   readonly kind: "stored";
   readonly newest: number;
 }
@@ -87,13 +87,13 @@ export interface DeletePlans {
   readonly generations: readonly number[];
 }
 
-export interface Deleted {
+interface Deleted {
   readonly kind: "deleted";
   readonly number: number;
 }
 
 /** Pool or operator to DNS service: resolves the regional endpoint. */
-export interface LookUp {
+interface LookUp {
   readonly kind: "look-up";
   readonly number: number;
 }
@@ -106,17 +106,17 @@ export interface LookUpResponse {
 }
 
 /** Operator to DNS service: points every record at the newest plan. */
-export interface Restore {
+interface Restore {
   readonly kind: "restore";
 }
 
 /** Operator to planner and enactors: disables the automation. */
-export interface Halt {
+interface Halt {
   readonly kind: "halt";
 }
 
 /** A request on its way from a pool through a load balancer to the table, with its return path. */
-export interface Forward {
+interface Forward {
   readonly kind: "forward";
   readonly client: Address;
   readonly pool: Address;
@@ -124,7 +124,7 @@ export interface Forward {
 }
 
 /** A response on its way back along the same path. */
-export interface Reply {
+interface Reply {
   readonly kind: "reply";
   readonly client: Address;
   readonly pool: Address;

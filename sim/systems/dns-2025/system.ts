@@ -39,7 +39,7 @@ export const table: Role<ItemStore, DnsMessage, never, object> = {
   },
 };
 
-export const { shown: listDnsSettings, changed: parseDnsSettings } = settingTexts<Config>(
+const { shown: listDnsSettings, changed: parseDnsSettings } = settingTexts<Config>(
   settings,
   bugs,
   "dns-2025",

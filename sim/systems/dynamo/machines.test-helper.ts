@@ -12,7 +12,7 @@ import { preferenceList } from "./preference-list.ts";
 import { type Config, configure } from "./settings.ts";
 import type { NodeState } from "./state.ts";
 
-export const key = "cart";
+const key = "cart";
 const client = "client" as Address;
 
 export function machines(changes: Partial<Config> = {}) {

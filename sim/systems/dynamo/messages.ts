@@ -17,7 +17,7 @@ export interface Forward {
 }
 
 /** Acknowledges a forwarded request to the node that forwarded it. */
-export interface ForwardAck {
+interface ForwardAck {
   readonly kind: "taken";
   readonly request: RequestId;
 }
@@ -34,7 +34,7 @@ export interface Store {
 }
 
 /** Acknowledges that the versions are durable. */
-export interface StoreAck {
+interface StoreAck {
   readonly kind: "stored";
   readonly call: number;
 }
@@ -45,7 +45,7 @@ export interface Read {
   readonly key: string;
 }
 
-export interface ReadResponse {
+interface ReadResponse {
   readonly kind: "found";
   readonly payloadBytes?: number | undefined;
   readonly call: number;
@@ -90,12 +90,12 @@ export interface Leaves {
 }
 
 /** A liveness probe, sent by load balancers and to failed peers. */
-export interface Ping {
+interface Ping {
   readonly kind: "ping" | "pong";
 }
 
 /** The sorted, space-separated names of the nodes that the sender knows to have joined the ring. */
-export interface Gossip {
+interface Gossip {
   readonly kind: "gossip";
   readonly joined: string;
 }

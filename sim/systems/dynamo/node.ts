@@ -216,7 +216,7 @@ const scheduleTimer = (timer: string, wait: Duration, effects: DynamoEffects): v
  * Hinted handoff: delivers the replicas stored for unavailable nodes once those nodes respond again
  * (SOSP '07, §4.6).
  */
-export function handOff(state: NodeState, effects: DynamoEffects): void {
+function handOff(state: NodeState, effects: DynamoEffects): void {
   for (const [to, hintsByKey] of state.hints) {
     if (state.failed.has(to)) continue;
     for (const [key, versions] of hintsByKey) {
@@ -227,7 +227,7 @@ export function handOff(state: NodeState, effects: DynamoEffects): void {
   }
 }
 
-export function onHandOff(
+function onHandOff(
   state: NodeState,
   from: Address,
   { key, versions }: HandOff,
@@ -238,6 +238,6 @@ export function onHandOff(
   storeVersions(state, key, versions, effects, undefined, { to: from, message });
 }
 
-export function onHandedOff(to: Address, { key, versions }: HandOffAck, effects: DynamoEffects) {
+function onHandedOff(to: Address, { key, versions }: HandOffAck, effects: DynamoEffects) {
   effects.persist({ kind: "delivered", to, key, versions }, key.length);
 }

@@ -67,7 +67,7 @@ const isSupported = (request: Request): request is SupportedRequest =>
   (request.kind === "get" ||
     ((request.kind === "put" || request.kind === "delete") && request.condition === undefined));
 
-export type SupportedRequest = Extract<Request, { readonly kind: "get" | "put" | "delete" }>;
+type SupportedRequest = Extract<Request, { readonly kind: "get" | "put" | "delete" }>;
 
 export const getStorageKey = ({ table, key }: Pick<Request, "table" | "key">): string =>
   table === undefined ? key : `${table}/${key}`;

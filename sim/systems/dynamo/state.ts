@@ -23,7 +23,7 @@ export interface NodeSetup {
   readonly usesDatagrams?: boolean;
 }
 
-export interface StoredKey {
+interface StoredKey {
   /** The key's position on the ring. */
   readonly position: number;
   readonly versions: Versions;
@@ -56,7 +56,7 @@ export interface CoordinatedRequest {
 }
 
 /** A forwarded request that has not been acknowledged. */
-export interface ForwardedRequest {
+interface ForwardedRequest {
   readonly client: Address;
   readonly request: Request;
   readonly hops: number;

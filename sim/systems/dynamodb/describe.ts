@@ -261,7 +261,7 @@ function describeRecords(records: readonly LogRecord[]): string {
 }
 
 /** Formats a transaction message. A "part" is a transaction's action on one item. */
-export function describeTransactions(message: TransactionPart | TransactionMessage): string {
+function describeTransactions(message: TransactionPart | TransactionMessage): string {
   switch (message.kind) {
     case "prepare-part":
     case "commit-part": {

@@ -11,7 +11,7 @@ import type { Route } from "./messages/routing.ts";
 import { countInitialPartitions } from "./partitions.ts";
 import { getHostAddress, replicaOn, type StrongSpec, type TableSpec } from "./tables.ts";
 
-export type StorageNodeLocation = NodeSpec;
+type StorageNodeLocation = NodeSpec;
 
 export interface Layout {
   readonly nodes: readonly StorageNodeLocation[];

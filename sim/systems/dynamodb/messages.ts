@@ -75,7 +75,7 @@ export type ReplicaMessage =
   | TableSpecUpdate;
 
 /** Messages between storage nodes, and from replicas to the node that hosts them. */
-export type NodeMessage =
+type NodeMessage =
   | Heartbeat
   | HeartbeatReply
   | Follow

@@ -7,7 +7,7 @@ import type { Request, Response } from "../../parts/requests/operation.ts";
  * Server to service: requests the server's list of partitions. `number` is the server's request
  * counter.
  */
-export interface MembershipRequest {
+interface MembershipRequest {
   readonly kind: "ask";
   readonly server: number;
   readonly number: number;
@@ -23,7 +23,7 @@ export interface MembershipResponse {
  * Service to server: a keepalive for the connection. It has no cost and no information about the
  * list.
  */
-export interface Beat {
+interface Beat {
   readonly kind: "beat";
 }
 
@@ -56,14 +56,14 @@ export interface PushAck {
 }
 
 /** Router to server: a request, with the client that should get the response. */
-export interface Forward {
+interface Forward {
   readonly kind: "forward";
   readonly client: Address;
   readonly request: Request;
 }
 
 /** Server to router. */
-export interface Reply {
+interface Reply {
   readonly kind: "reply";
   readonly client: Address;
   readonly response: Response;

@@ -16,7 +16,7 @@ export interface ServerSetup {
 }
 
 /** A period out of service. `until` is undefined while it lasts. */
-export interface Absence {
+interface Absence {
   readonly from: LocalTime;
   until: LocalTime | undefined;
 }

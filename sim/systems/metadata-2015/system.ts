@@ -13,7 +13,7 @@ import { requestRouter } from "./request-router.ts";
 import { type AliasedConfig, type Config, configure, settings } from "./settings.ts";
 import { storageServer } from "./storage-server.ts";
 
-export const { shown, changed } = settingTexts<Config>(settings, bugs, "metadata-2015");
+const { shown, changed } = settingTexts<Config>(settings, bugs, "metadata-2015");
 
 /** The name of the metadata service's machine, for use in faults. It is in the first zone. */
 export const metadataMachine = "metadata";

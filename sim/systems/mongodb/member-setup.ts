@@ -31,7 +31,7 @@ export interface MemberSetup {
   readonly cluster?: Cluster;
 }
 
-export interface Cluster {
+interface Cluster {
   /** The set's shard name, or undefined if its members are the config servers. */
   readonly shard: string | undefined;
   readonly configServers: readonly Address[];

@@ -95,7 +95,7 @@ export interface Tail {
 }
 
 /** The sender has switched to another sync source. */
-export interface StopTailing {
+interface StopTailing {
   readonly kind: "stop-tailing";
 }
 
@@ -210,12 +210,12 @@ export interface Vote {
  * The primary is stepping down and the recipient has its entire oplog, so it should start an
  * election.
  */
-export interface StepUpRequest {
+interface StepUpRequest {
   readonly kind: "stand-now";
 }
 
 /** A member in initial sync requests a snapshot of all data. */
-export interface InitialSyncRequest {
+interface InitialSyncRequest {
   readonly kind: "ask-copy";
 }
 

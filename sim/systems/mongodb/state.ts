@@ -26,7 +26,7 @@ import type { ClusterMap, Move } from "./sharding/cluster-map.ts";
 import type { MovePart } from "./sharding/messages.ts";
 
 /** Additional state of a member in a sharded cluster. */
-export interface ClusterState {
+interface ClusterState {
   /** The parsed cluster map, and the optime of the document that it was parsed from. */
   map: ClusterMap | undefined;
   readAt: OpTime;
@@ -34,7 +34,7 @@ export interface ClusterState {
   awaitingMap: readonly WaitingRequest[];
 }
 
-export interface ShardPrimaryState {
+interface ShardPrimaryState {
   /** True once the primary has received the map from the config servers since its election. */
   hasCurrentMap: boolean;
   /** The highest map version that another node is known to have. */
@@ -73,7 +73,7 @@ export interface OutgoingMigration {
 }
 
 /** The latest status received from another member. */
-export interface Peer extends Status {
+interface Peer extends Status {
   readonly heardAt: LocalTime;
   /** Set if a heartbeat or the oplog fetcher has failed to reach the member since. */
   isDown?: true;
@@ -184,7 +184,7 @@ export interface OpenTransaction {
   readonly writtenValues: (Value | undefined)[];
 }
 
-export interface CandidateState {
+interface CandidateState {
   readonly term: number;
   readonly isDryRun: boolean;
   /** When a dry run began. Only the member's status reads it. */
@@ -192,7 +192,7 @@ export interface CandidateState {
   readonly votes: Set<Address>;
 }
 
-export interface Journal {
+interface Journal {
   /** The oplog position up to which entries have been submitted to the disk. */
   submittedUpTo: number;
   /** The newest optime that is on disk. */

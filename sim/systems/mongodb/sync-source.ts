@@ -60,7 +60,7 @@ function rejectTail(
  * Sends the next batch of entries that the tailer lacks. Even an empty batch carries the commit
  * point.
  */
-export function sendBatch(
+function sendBatch(
   state: MemberState,
   to: Address,
   tailer: Tailer,

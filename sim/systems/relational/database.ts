@@ -95,7 +95,7 @@ export interface SsiCommit {
 }
 
 /** A long-running scan, which sees a snapshot from when it began. */
-export interface RunningScan {
+interface RunningScan {
   readonly client: Address;
   /** The scan request. */
   readonly request: Scan;

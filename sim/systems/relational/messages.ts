@@ -14,7 +14,7 @@ import type { TimelineStart, WalPosition, WalRecord } from "./log.ts";
 import type { SyncKey } from "./patroni/sync-key.ts";
 
 /** A SELECT without a condition, optionally within a transaction. */
-export type TransactionalScan = Scan & { readonly transaction?: RequestId };
+type TransactionalScan = Scan & { readonly transaction?: RequestId };
 
 /** An UPDATE or DELETE of existing rows, selected by primary key, by value or both. */
 export interface PredicateUpdate {

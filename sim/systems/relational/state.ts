@@ -69,7 +69,7 @@ export interface PendingCommit {
   readonly isShown: boolean;
 }
 
-export interface PrimaryState {
+interface PrimaryState {
   /**
    * False until the primary's first log record is confirmed. `begins` is the position of that
    * record.
@@ -116,7 +116,7 @@ export interface Candidacy {
   readonly ahead: Set<Address>;
 }
 
-export interface SemiSync {
+interface SemiSync {
   /** True after a timeout: commits do not wait until enough standbys have caught up. */
   isOff: boolean;
   /** Flushed positions that are not yet on enough standbys, and when each began to wait. */
@@ -127,7 +127,7 @@ export interface SemiSync {
  * This server's view of the leader lock: its holder, and the time until which no other server can
  * get it.
  */
-export interface LeaderLock {
+interface LeaderLock {
   readonly holder: Address | undefined;
   readonly until: LocalTime;
   /** The size of the holder's flushed log at its last renewal. */

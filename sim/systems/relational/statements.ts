@@ -34,7 +34,7 @@ export interface AllRows {
   readonly items: readonly PageItem[];
 }
 
-export function read(database: Database, transaction: Transaction, key: string): StatementResult {
+function read(database: Database, transaction: Transaction, key: string): StatementResult {
   if (transaction.isolation.reads === "locked") {
     return readAndLock(database, transaction, key, "shared");
   }
@@ -63,7 +63,7 @@ export function read(database: Database, transaction: Transaction, key: string):
 }
 
 /** SELECT ... FOR UPDATE of a row that may not exist. */
-export const lockForUpdate = (
+const lockForUpdate = (
   database: Database,
   transaction: Transaction,
   key: string,
@@ -104,7 +104,7 @@ function toPageItem(
 }
 
 /** Reads all rows in key order. */
-export function readAll(
+function readAll(
   database: Database,
   transaction: Transaction,
   isForUpdate = false,

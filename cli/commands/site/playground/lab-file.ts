@@ -17,7 +17,7 @@ import { countText } from "../../../../sim/parts/text/number-text.ts";
 
 type ControlValues = Readonly<Record<string, string>>;
 
-export const labFileName = "lab.yaml";
+const labFileName = "lab.yaml";
 
 export interface LabFile {
   readonly scenario: Scenario;
@@ -57,7 +57,7 @@ export function rejectUnknownControls({ file }: Scenario, values: ControlValues)
  *
  * @throws InputError also if the run is too large for the lab
  */
-export function readLabSetups(text: string, values: ControlValues = {}): readonly FileSetup[] {
+function readLabSetups(text: string, values: ControlValues = {}): readonly FileSetup[] {
   const document = parseScenarioDocument(text, labFileName);
   const file = new Entry(document);
   if (isObject(file.value)) rejectFileReferences(file);

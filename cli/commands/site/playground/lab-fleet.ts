@@ -10,7 +10,7 @@ import { replica } from "../../../../sim/systems/dynamodb/replication-group/repl
 import type { ReplicaSetup } from "../../../../sim/systems/dynamodb/replication-group/setup.ts";
 import { getHostAddress } from "../../../../sim/systems/dynamodb/tables.ts";
 
-export interface ReplicaStatus {
+interface ReplicaStatus {
   readonly node: string;
   /** Such as "leader" or "joining". It is empty for a follower that stores the items. */
   readonly text: string;
@@ -18,7 +18,7 @@ export interface ReplicaStatus {
   readonly look: string;
 }
 
-export interface PartitionState {
+interface PartitionState {
   readonly from: number;
   readonly replicas: readonly ReplicaStatus[];
   /** The nodes of the members that store the items. */

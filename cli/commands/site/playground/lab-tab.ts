@@ -6,7 +6,7 @@ import { coreScenarios } from "../../../../scenarios/catalog/core-scenarios.ts";
 import { topics } from "../../../../scenarios/engine/topics.ts";
 import type { ListedScenario } from "../../../catalog/listed-scenario.ts";
 
-export const starterFile = `# The lab's controls and buttons edit this file. You can edit it too.
+const starterFile = `# The lab's controls and buttons edit this file. You can edit it too.
 systems:
   - system: dynamodb
 workload: {rate: 20/s, writes: 50%, keys: 5}

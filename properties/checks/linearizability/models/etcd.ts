@@ -7,7 +7,7 @@ export interface EtcdItem {
   readonly revision: number;
 }
 
-export interface EtcdRange {
+interface EtcdRange {
   readonly kind: "range";
   readonly start: string;
   /** The exclusive end of the range. Empty if only `start` is requested. */

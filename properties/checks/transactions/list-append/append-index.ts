@@ -20,7 +20,7 @@ export interface ListKey {
 }
 
 /** The reads of committed transactions, as parallel arrays. */
-export interface ListReads {
+interface ListReads {
   readonly transaction: number[];
   readonly key: number[];
   /** The index of the operation within its transaction. */

@@ -60,9 +60,7 @@ export const findOutageCause = (
   );
 
 /** The times of the first and last requests that a pool rejected because it had no connection. */
-export function findRejectionPeriod({
-  pools,
-}: DnsTimeline): { first: number; last: number } | undefined {
+function findRejectionPeriod({ pools }: DnsTimeline): { first: number; last: number } | undefined {
   const firstRejectionTimes = pools.flatMap(({ state }) => state.firstRejectedAt ?? []);
   const lastRejectionTimes = pools.flatMap(({ state }) => state.lastRejectedAt ?? []);
   if (firstRejectionTimes.length === 0) return undefined;

@@ -119,7 +119,7 @@ function extendCommitted(committed: readonly string[], state: ReplicaState): rea
 }
 
 /** Lists the clients' next requests, in the form in which a router forwards them. */
-export const listNextForwardedRequests = (
+const listNextForwardedRequests = (
   { calls }: GroupMemory,
   replicaCount: number,
 ): readonly ExternalRequest[] =>

@@ -10,7 +10,7 @@ export interface KeyClass {
   readonly share: number;
 }
 
-export interface KeyShare {
+interface KeyShare {
   readonly name: string;
   readonly share: number;
 }

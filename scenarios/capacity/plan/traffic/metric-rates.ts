@@ -20,7 +20,7 @@ export interface ObservedRates {
   readonly keyRangeEvents: Float64Array | undefined;
 }
 
-export type ResourceRates = Readonly<Record<Direction, ObservedRates>>;
+type ResourceRates = Readonly<Record<Direction, ObservedRates>>;
 
 export interface MetricRates {
   /** In seconds. */

@@ -104,7 +104,7 @@ export const getStrongShare = ({ reads }: Pick<DrawnWorkload, "reads">): number 
   typeof reads === "string" ? Number(reads === "strong") : reads.strong;
 
 /** Returns the probability that an existing item meets the conditions of `--condition`. */
-export const computeConditionChance = ({ attributes = [], requires = [] }: DrawnWorkload): number =>
+const computeConditionChance = ({ attributes = [], requires = [] }: DrawnWorkload): number =>
   attributes
     .filter(({ name }) => requires.includes(name))
     .reduce((chance, each) => chance * computeCollisionChance(describeValues(each).classes), 1);

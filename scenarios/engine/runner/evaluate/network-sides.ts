@@ -134,7 +134,7 @@ export const listPartitions = (schedule: readonly FaultSpec[], loadEnds: number)
     .filter(isNetworkPartition)
     .filter(({ from }) => from < loadEnds);
 
-export const isNetworkPartition = (spec: FaultSpec): spec is NetworkPartition =>
+const isNetworkPartition = (spec: FaultSpec): spec is NetworkPartition =>
   spec.kind === "cut" || spec.kind === "one-way-cut" || spec.kind === "bridge";
 
 /** If a system does not identify its storage nodes, every server counts as one. */

@@ -151,7 +151,7 @@ export function startHistory(assembled: Assembled, scratch?: Scratch) {
  * Adds preloaded items to the history as completed puts, so that checkers can validate reads of
  * them.
  */
-export function recordPreloadedItems(stored: readonly Stored[], { onNote }: Observer): void {
+function recordPreloadedItems(stored: readonly Stored[], { onNote }: Observer): void {
   const begin = at(us(0));
   stored.forEach(({ key, sort, table, value, bytes, attributes }, index) => {
     // Number the puts from -2 downward. Client request IDs are never negative, and -1 is used for a

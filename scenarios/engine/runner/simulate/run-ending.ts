@@ -155,7 +155,7 @@ const maxQuiesceSteps = 100;
  * one. Clients with long retry delays may still be writing after the final reads. A write takes a
  * moment to reach all replicas, which would otherwise appear to differ.
  */
-export function quiesce(simulation: Simulation): void {
+function quiesce(simulation: Simulation): void {
   const hasPendingRetry = ({ waiting }: Readonly<ClientState>) =>
     [...waiting.values()].some(isWorkloadRequest);
   if (!listClientStates(simulation).some(hasPendingRetry)) return;

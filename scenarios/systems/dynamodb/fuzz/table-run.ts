@@ -107,7 +107,7 @@ export function drawTableRun(random: RandomStream): FuzzRun {
   };
 }
 
-export interface FeatureContext {
+interface FeatureContext {
   readonly table: TableSpec & { readonly partitions: number };
   readonly duration: Duration;
   readonly items: number;

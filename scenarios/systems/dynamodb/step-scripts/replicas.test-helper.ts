@@ -26,7 +26,7 @@ import { showLeases, showState } from "./show-state.test-helper.ts";
  * replicas know it. Without `leader=`, no election has started. Any other option is a system
  * setting (`leaderLease=4s`) or a bug to inject (`bug=no-lease-wait`).
  */
-export function group(stage: Stage, args: readonly string[]): void {
+function group(stage: Stage, args: readonly string[]): void {
   if (stage.actors.length > 0) throw new RangeError("a script can set up only one group");
   const members = args.filter((word) => !word.includes("=")) as Address[];
   const { leader, ...changes } = parseOptions(args.filter((word) => word.includes("=")));

@@ -13,7 +13,7 @@ export interface DriverSetup extends NodeSetup {
 }
 
 /** The connections to one node. */
-export interface Pool {
+interface Pool {
   /** Only an open pool gets requests. */
   isOpen: boolean;
   /** True while a heartbeat or a handshake has no response. */

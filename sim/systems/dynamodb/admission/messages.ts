@@ -43,7 +43,7 @@ export interface CurrentCapacity {
 }
 
 /** Replica to its storage node: its partition's number of splits, as restored from a snapshot. */
-export interface SplitCount {
+interface SplitCount {
   readonly kind: "split-count";
   readonly partition: string;
   readonly table: string;

@@ -42,7 +42,7 @@ export interface TableTokens {
 }
 
 /** The server's record of one router. */
-export interface TokenHolder {
+interface TokenHolder {
   /** The total units that the router has admitted since it started. */
   spent: number;
   /** The total units that the router has throttled since it started. */

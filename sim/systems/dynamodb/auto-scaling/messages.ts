@@ -31,7 +31,7 @@ export interface UpdateTable extends Rates {
 }
 
 /** The table cannot be updated now. */
-export interface UpdateRejected {
+interface UpdateRejected {
   readonly kind: "update-refused";
   readonly table: string;
 }

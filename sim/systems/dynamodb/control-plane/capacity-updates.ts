@@ -137,7 +137,7 @@ export function onCapacityRequest(
 }
 
 /** Evaluates all past and planned changes in time order. */
-export const evaluateAllChanges = (
+const evaluateAllChanges = (
   { capacity: { acceptedChanges: accepted = [] } }: Pick<ControlState, "capacity">,
   { changes = [], tables, config }: FleetSetup,
   proposed: readonly TableChange[] = [],

@@ -12,7 +12,7 @@ import type { Move } from "./balancing.ts";
 import type { TableChange } from "./table-changes.ts";
 
 /** A planned update of a storage machine, which is drained at the given time. */
-export interface DrainOrder {
+interface DrainOrder {
   /** A storage node, or a replica that is alone on its machine. */
   readonly replica: Address;
   /** The time since the start of the run. */
@@ -88,7 +88,7 @@ export interface ControlState extends UpdatesState {
   tables?: DecidedTables;
 }
 
-export interface CapacityState {
+interface CapacityState {
   /** The latest capacity of each table that has been changed during the run. */
   readonly rates: Map<string, TableRates>;
   /** The changes accepted during the run, in addition to those in the setup. */
@@ -125,7 +125,7 @@ export const createControlState = (
 export const hasFleet = (state: UpdatesState | ControlState): state is ControlState =>
   "reports" in state;
 
-export interface PendingSplit {
+interface PendingSplit {
   /** The split key from the latest request. */
   at: string;
   leader: Address;
@@ -139,7 +139,7 @@ export interface PendingMove extends Move {
 }
 
 /** The table changes that the control plane has committed so far. */
-export interface DecidedTables {
+interface DecidedTables {
   /** The number of the last `SetTable` request. */
   number: number;
   /** All changes in order. Each step creates, updates or deletes one table. */

@@ -154,7 +154,7 @@ function describeFirstShard({ role, address, setup }: Placement) {
 
 // Deploys the stream servers, one per zone, and the customers' stream consumers.
 
-export function streamMachines(zones: readonly Zone[], options: DeploymentOptions): MachineSpec[] {
+function streamMachines(zones: readonly Zone[], options: DeploymentOptions): MachineSpec[] {
   if (streamServers(zones, options).length === 0) return [];
   return [
     ...zones.map(({ name: zone }) => ({ name: `streams-${zone}`, zone, ...storageDisk })),
@@ -162,7 +162,7 @@ export function streamMachines(zones: readonly Zone[], options: DeploymentOption
   ];
 }
 
-export function streamPlacements(zones: readonly Zone[], options: DeploymentOptions): Placement[] {
+function streamPlacements(zones: readonly Zone[], options: DeploymentOptions): Placement[] {
   const { config, consumers, packing } = options;
   const servers = streamServers(zones, options);
   return [

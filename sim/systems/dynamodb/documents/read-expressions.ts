@@ -58,7 +58,7 @@ export function readExpressions(request: ExpressionParameters): Expressions {
   return expressions;
 }
 
-export type ExpressionParameter =
+type ExpressionParameter =
   | "UpdateExpression"
   | "ConditionExpression"
   | "KeyConditionExpression"
@@ -144,7 +144,7 @@ function rejectUnused(
 }
 
 /** Parses a `ProjectionExpression`: a comma-separated list of document paths. */
-export function parseProjection(text: string, definitions: Substitutions): Path[] {
+function parseProjection(text: string, definitions: Substitutions): Path[] {
   const reader = new ExpressionReader("ProjectionExpression", text, definitions);
   const paths = [reader.documentPath()];
   while (reader.took(",")) paths.push(reader.documentPath());

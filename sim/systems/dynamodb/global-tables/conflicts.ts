@@ -37,7 +37,7 @@ export function interceptMultiRegionRequest(
  * Rejects the write if another Region has an uncommitted write to the same item. Returns true if it
  * sent a rejection.
  */
-export function rejectIfRegionConflict(
+function rejectIfRegionConflict(
   state: ReplicaState,
   from: Address,
   request: AnyRequest,

@@ -29,7 +29,7 @@ export function findExceededLsiLimit(
  *
  * @param otherGrowth bytes that other writes in the same transaction add to the collection
  */
-export function isCollectionFull(
+function isCollectionFull(
   state: ReplicaState,
   item: string,
   oldImage: Image,

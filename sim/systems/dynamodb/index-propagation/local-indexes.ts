@@ -79,7 +79,7 @@ function computeStoredBytes(state: ReplicaState, item: string, image: Image): nu
 }
 
 /** Updates the LSI entries of a changed item, if the LSIs have been built. */
-export function updateLsiEntries(
+function updateLsiEntries(
   state: ReplicaState,
   item: string,
   before: Item | undefined,

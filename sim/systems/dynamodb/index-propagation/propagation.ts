@@ -50,7 +50,7 @@ export const isIndexingSynchronous = ({ propagating, setup }: ReplicaState): boo
   propagating !== undefined && setup.config.gsiPropagationMode === "synchronous";
 
 /** Returns the log position up to which writes are committed and confirmed by every GSI. */
-export function getFullyIndexedLsn({ propagating, committed }: ReplicaState): Lsn {
+function getFullyIndexedLsn({ propagating, committed }: ReplicaState): Lsn {
   let minLsn = committed;
   for (const queue of propagating?.feeds ?? []) {
     const upTo = getConfirmedLsn(queue);

@@ -13,7 +13,7 @@ import type { PurgeState } from "../replication-group/state-types.ts";
  * A tombstone has no value, but has an index entry's source position (`source`) or a global table
  * version (`global`).
  */
-export const isTombstoneItem = ({ value, extras }: Pick<Item, "value" | "extras">): boolean =>
+const isTombstoneItem = ({ value, extras }: Pick<Item, "value" | "extras">): boolean =>
   value === undefined && (extras?.source !== undefined || extras?.global !== undefined);
 
 export function countIfTombstone({ purging }: ReplicaState, record: LogRecord): void {

@@ -41,7 +41,7 @@ export interface MoveReplica {
 }
 
 /** Leader to control plane: the replica to be moved is no longer a member of the group. */
-export interface ReplicaMoved {
+interface ReplicaMoved {
   readonly kind: "replica-moved";
   readonly partition: string;
 }
@@ -106,7 +106,7 @@ export interface RemovedFromGroup {
 }
 
 /** Replica to its storage node: the replica is no longer needed and can be deleted. */
-export interface DiscardReplica {
+interface DiscardReplica {
   readonly kind: "give-up";
   readonly partition: string;
 }

@@ -110,7 +110,7 @@ export interface RoutesFound {
 }
 
 /** Between metadata servers: this route has changed. */
-export interface PassRoute {
+interface PassRoute {
   readonly kind: "pass-route";
   readonly route: Route;
 }
@@ -123,11 +123,11 @@ export interface RoutePassed {
 }
 
 /** Restarted metadata server to a peer: requests all routes. */
-export interface AllRoutesRequest {
+interface AllRoutesRequest {
   readonly kind: "ask-routes";
 }
 
-export interface AllRoutes {
+interface AllRoutes {
   readonly kind: "all-routes";
   readonly routes: readonly Route[];
 }

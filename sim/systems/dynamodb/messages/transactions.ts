@@ -51,19 +51,19 @@ export interface InternalRequestBase {
 }
 
 /** Coordinator to leader: prepare this action (§3.3, Listing 3). */
-export interface PreparePart extends InternalRequestBase {
+interface PreparePart extends InternalRequestBase {
   readonly kind: "prepare-part";
   readonly part: PreparedPart;
 }
 
 /** Coordinator to leader: commit the prepared action (Listing 4). */
-export interface CommitPart extends InternalRequestBase {
+interface CommitPart extends InternalRequestBase {
   readonly kind: "commit-part";
   readonly part: PreparedPart;
 }
 
 /** Coordinator to leader: cancel the prepared action (Listing 4). */
-export interface CancelPart extends InternalRequestBase {
+interface CancelPart extends InternalRequestBase {
   readonly kind: "cancel-part";
   readonly id: TransactionId;
 }
@@ -93,7 +93,7 @@ export type TransactionPart = WritePart | ReadPart | SinglePartitionWrite;
  * Storage node to recovery manager: this item has been prepared by the transaction for too long
  * (§3.5).
  */
-export interface StalledTransactionReport {
+interface StalledTransactionReport {
   readonly kind: "stalled";
   readonly id: TransactionId;
   readonly table: string;

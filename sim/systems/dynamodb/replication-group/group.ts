@@ -92,7 +92,7 @@ export const createGroupContext = (
  * Clears all leader-only state and timers when a replica steps down (`state.ts` describes each
  * field). Pending writes fail with `leader-changed`, which means that their outcome is unknown.
  */
-export function stopLeading(state: ReplicaState, effects: ReplicaEffects): void {
+function stopLeading(state: ReplicaState, effects: ReplicaEffects): void {
   for (const { to, response } of state.pending) {
     effects.send(to, { kind: "failed", request: response.request, reason: "leader-changed" });
   }

@@ -174,7 +174,7 @@ function onRequest(
 }
 
 /** Handles a completed disk write and resumes the work that was waiting for it. */
-export function onPersisted(
+function onPersisted(
   state: ReplicaState,
   record: DiskRecord,
   at: LocalTime,
@@ -197,7 +197,7 @@ export function onPersisted(
 
 // Checks for background work after every event. The checks are cheap when there is nothing to do.
 
-export function runHousekeeping(state: ReplicaState, at: LocalTime, effects: ReplicaEffects): void {
+function runHousekeeping(state: ReplicaState, at: LocalTime, effects: ReplicaEffects): void {
   if (state.role === "leader" && state.followedIn !== state.promised) {
     // A new leader must propagate the records that the previous leader had not.
     state.followedIn = state.promised;

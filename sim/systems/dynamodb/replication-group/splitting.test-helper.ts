@@ -74,7 +74,7 @@ const nodes = ["a", "b", "c"].map((zone) => `storage-${zone}-1` as Address);
  * Creates one single-partition table on three storage nodes. The leader of `orders` is
  * `orders@storage-a-1`.
  */
-export function createSplitFleet(options: Partial<FleetOptions>, told: readonly Told[]): System {
+function createSplitFleet(options: Partial<FleetOptions>, told: readonly Told[]): System {
   const system = fleet({
     tables: [{ name: "orders", capacity: { mode: "on-demand" }, partitions: 1 }],
     ...options,
@@ -97,7 +97,7 @@ export function createSplitFleet(options: Partial<FleetOptions>, told: readonly 
   };
 }
 
-export function splitScenario(trial: SplitTrial): Scenario {
+function splitScenario(trial: SplitTrial): Scenario {
   const { told, faults = [], kinds, intensity = 3, options = {} } = trial;
   const { splits, reaches, perSecond = 300, keys = 40, duration = seconds(6) } = trial;
   return scenario({

@@ -25,13 +25,13 @@ import { applyLostVersionBugs } from "./write-bugs.ts";
 import { evaluateWrite } from "./write-evaluation.ts";
 
 /** A write at the leader, with the current state of its item. */
-export interface IncomingWrite {
+interface IncomingWrite {
   readonly from: Address;
   readonly write: AnyWrite;
   readonly found: CurrentItem;
 }
 
-export const hasFeatures = ({ setup }: ReplicaState): boolean =>
+const hasFeatures = ({ setup }: ReplicaState): boolean =>
   setup.derived !== undefined || setup.transactions !== undefined;
 
 /**
@@ -57,7 +57,7 @@ export function evaluateOrIntercept(
 }
 
 /** Throttles the write if the queue to a GSI is full. Returns true if it did. */
-export function rejectIfIndexQueueFull(
+function rejectIfIndexQueueFull(
   state: ReplicaState,
   { from, write, found: currentItem }: IncomingWrite,
   at: LocalTime,
@@ -75,7 +75,7 @@ export function rejectIfIndexQueueFull(
 }
 
 /** Evaluates the write, adding the version and the timestamp that the table's features require. */
-export function evaluateWriteWithFeatures(
+function evaluateWriteWithFeatures(
   state: ReplicaState,
   { write, found: currentItem }: IncomingWrite,
   at: LocalTime,
@@ -120,7 +120,7 @@ function getDocumentChange(write: AnyWrite): DocumentChange | undefined {
  * Queues the write behind a transaction, or rejects it if its item collection is full. Returns true
  * if it did either.
  */
-export function deferOrRejectWrite(
+function deferOrRejectWrite(
   state: ReplicaState,
   { from, write, found: currentItem }: IncomingWrite,
   outcome: Outcome,

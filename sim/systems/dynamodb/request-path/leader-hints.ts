@@ -46,7 +46,7 @@ export function setLeaderHint(state: RouterState, hint: LeaderHint, leader: Addr
  * Returns when the presumed leader's node last responded to anything. A response shows only that
  * the node is alive, not that it can write.
  */
-export function getLeaderLastHeard(state: RouterState, hint: LeaderHint): LocalTime {
+function getLeaderLastHeard(state: RouterState, hint: LeaderHint): LocalTime {
   const { since: messageCountWhenSet, previousLeaderHeardAt } = hint;
   const lastMessage = state.lastHeard.get(getHostAddress(hint.leader));
   const isSinceHintWasSet =

@@ -177,7 +177,7 @@ function requestMissingMaps(
 // change forwards it to all others and resends it until they acknowledge it.
 
 /** Schedules forwarding after a random delay, which is long in 2% of cases. */
-export function scheduleRoutePropagation(
+function scheduleRoutePropagation(
   state: MetadataState,
   route: Route,
   effects: MetadataEffects,
@@ -190,7 +190,7 @@ export function scheduleRoutePropagation(
 }
 
 /** Sends the change to the peers that have not acknowledged it. */
-export function sendRouteChange(state: MetadataState, id: string, effects: MetadataEffects): void {
+function sendRouteChange(state: MetadataState, id: string, effects: MetadataEffects): void {
   const propagation = state.passing.get(id);
   if (propagation === undefined) return;
   propagation.sent = true;
@@ -200,7 +200,7 @@ export function sendRouteChange(state: MetadataState, id: string, effects: Metad
   scheduleResend(state, effects);
 }
 
-export function onRouteAcknowledged(
+function onRouteAcknowledged(
   state: MetadataState,
   from: Address,
   { partition, version }: RoutePassed,
@@ -211,7 +211,7 @@ export function onRouteAcknowledged(
   if (propagation.waiting.length === 0) state.passing.delete(partition);
 }
 
-export function resendRouteChanges(state: MetadataState, effects: MetadataEffects): void {
+function resendRouteChanges(state: MetadataState, effects: MetadataEffects): void {
   state.repeating = false;
   for (const [id, { sent }] of state.passing) if (sent) sendRouteChange(state, id, effects);
 }

@@ -24,7 +24,7 @@ export interface MetadataSetup {
 }
 
 /** A route change that some peers have not acknowledged. */
-export interface PendingRouteChange {
+interface PendingRouteChange {
   readonly route: Route;
   waiting: Address[];
   /** True once the change has been sent at least once. */

@@ -134,7 +134,7 @@ const formatKey = (key: string | undefined): string =>
  * entries, while entries with the same or a newer version stay. Returns undefined if nothing
  * changes.
  */
-export function overlayEntry(
+function overlayEntry(
   existing: readonly PartitionEntry[],
   entry: PartitionEntry,
 ): PartitionEntry[] | undefined {

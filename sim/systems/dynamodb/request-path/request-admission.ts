@@ -31,7 +31,7 @@ export function admitRequest(
   else onAdmissionDecided(state, client, request, throttle, at, effects);
 }
 
-export function awaitTokens(
+function awaitTokens(
   state: RouterState,
   client: Address,
   request: AnyRequest,
@@ -43,7 +43,7 @@ export function awaitTokens(
 }
 
 /** Sets a timeout after which the router decides without the tokens. */
-export function watchTokens({ setup, waiting }: RouterState, effects: RouterEffects): void {
+function watchTokens({ setup, waiting }: RouterState, effects: RouterEffects): void {
   if (waiting === undefined || waiting.size === 0) return;
   const { tokenRequestTimeout } = setup.config;
   effects.setTimer("tokens", tokenRequestTimeout, tokenRequestTimeout);
@@ -53,7 +53,7 @@ export function watchTokens({ setup, waiting }: RouterState, effects: RouterEffe
  * Removes the requests that admission control has decided from the queue, and returns them with
  * their decisions.
  */
-export function takeDecidedRequests(
+function takeDecidedRequests(
   { waiting }: RouterState,
   decided: readonly AdmissionDecision[],
 ): readonly (Pick<RoutedRequest, "client" | "request"> & Pick<AdmissionDecision, "throttle">)[] {

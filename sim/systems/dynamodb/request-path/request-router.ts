@@ -220,7 +220,7 @@ function onRequest(
 
 // Handles responses from replicas. `routing.ts` handles `wrong-partition`.
 
-export function onResponse(
+function onResponse(
   state: RouterState,
   response: Response,
   at: LocalTime,
@@ -242,7 +242,7 @@ export function onResponse(
  * router follows the replica's leader hint, or waits briefly and tries another replica.
  * `pending.hints` limits the hints followed, because two replicas can point at each other.
  */
-export function onNotLeader(
+function onNotLeader(
   state: RouterState,
   from: Address,
   { request, leader, turn: sequenceNumber }: NotLeader,
@@ -266,7 +266,7 @@ export function onNotLeader(
 // Updates a router's cache with the partitions of new tables and removes those of deleted tables. A
 // table step is one change to a table's definition, sent by the control plane.
 
-export function onTableSteps(
+function onTableSteps(
   state: RouterState,
   from: Address,
   message: TableSteps,

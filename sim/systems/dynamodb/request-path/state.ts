@@ -172,7 +172,7 @@ export interface RouterState {
 }
 
 /** A batch whose responses are being collected into one response for the client. */
-export interface PendingBatch {
+interface PendingBatch {
   readonly client: Address;
   readonly requests: readonly RequestId[];
   readonly answers: Map<RequestId, Response>;

@@ -23,7 +23,7 @@ import {
   halveCounts,
 } from "./heavy-hitters.ts";
 
-export interface SampledAccess {
+interface SampledAccess {
   readonly key: string;
   /** Thousandths of a capacity unit. */
   readonly weight: number;

@@ -200,7 +200,7 @@ function onDelegationMessage(
  * A storage node periodically tells the control plane that it is alive. The report contains nothing
  * else.
  */
-export function reportHealth({ setup }: NodeState, effects: NodeEffects): void {
+function reportHealth({ setup }: NodeState, effects: NodeEffects): void {
   if (setup.control === undefined) return;
   const { healthReportInterval } = setup.config;
   effects.send(setup.control, { kind: "node-health" });

@@ -42,7 +42,7 @@ export interface PartitionShards {
 }
 
 /** A group of old shard records, packed into a compact string. */
-export interface PackedRecords {
+interface PackedRecords {
   /** Position of the last record. */
   readonly to: Lsn;
   /** The arrival times of the first and the last record. */

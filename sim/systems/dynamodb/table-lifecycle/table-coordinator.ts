@@ -185,7 +185,7 @@ function placePartitions(
  *
  * @param version increases with each change
  */
-export function computeChangedRates(
+function computeChangedRates(
   before: TableSpec,
   after: TableSpec,
   version: number,
@@ -221,11 +221,7 @@ function withSwitchedFrom(before: Capacity, after: Capacity): Capacity {
  * An index that reuses an old name is a separate index. It gets a unique internal name such as
  * "name~2", and `called` holds the name that requests use.
  */
-export function scheduleIndexChanges(
-  before: TableSpec,
-  after: TableSpec,
-  now: Duration,
-): TableSpec {
+function scheduleIndexChanges(before: TableSpec, after: TableSpec, now: Duration): TableSpec {
   const existing = before.indexes ?? [];
   const requested = after.indexes ?? [];
   const isActive = ({ until }: IndexSpec): boolean => until === undefined;

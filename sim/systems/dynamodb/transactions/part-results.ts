@@ -22,7 +22,7 @@ export function toPartResult(response: Response): PartResult {
 }
 
 /** Copies the existing item (`found`) and the error message, omitting either if it is undefined. */
-export const pickFailureDetail = ({ found, message }: FailureDetail): FailureDetail =>
+const pickFailureDetail = ({ found, message }: FailureDetail): FailureDetail =>
   omitUndefined({ found, message });
 
 /** Returns undefined if no result has details beyond its reason. */

@@ -38,7 +38,7 @@ export interface RequestQueueState {
 
 type SenderEffects = Effects<MongoMessage, never>;
 
-export const computePageBytes = (response: Response): number =>
+const computePageBytes = (response: Response): number =>
   response.kind === "done"
     ? (response.page?.items ?? []).reduce((sum, { bytes }) => sum + bytes, 0)
     : 0;
@@ -94,7 +94,7 @@ export function enqueueRequest(
 }
 
 /** Sets one timer, for the oldest request. All requests have the same timeout. */
-export function scheduleSelectionTimeout(
+function scheduleSelectionTimeout(
   { waiting, setup }: RequestQueueState,
   at: LocalTime,
   effects: SenderEffects,

@@ -12,7 +12,7 @@ import type { Config, ReadPreference } from "../settings.ts";
 import { monitorInterval } from "./driver-settings.ts";
 
 /** A member's latest reply to a hello message. */
-export interface ServerDescription {
+interface ServerDescription {
   readonly processId: number;
   readonly term: number;
   readonly isPrimary: boolean;

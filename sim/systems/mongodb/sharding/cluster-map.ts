@@ -8,12 +8,12 @@ import type { KeyRange } from "../../../parts/items/key-range.ts";
 import { evenRanges } from "../../../parts/items/key-range.ts";
 
 /** A range of hashes that extends to the start of the next chunk. */
-export interface Chunk {
+interface Chunk {
   readonly from: string;
   readonly shard: string;
 }
 
-export interface ShardVersion {
+interface ShardVersion {
   /** The map version at which the shard's ranges last changed. */
   readonly version: number;
   /** The term of the shard's latest primary that has requested the map. */

@@ -26,7 +26,7 @@ export interface NewerMap {
 }
 
 /** The balancer requests a shard's data size, and the shard's primary responds. */
-export interface ShardSizeRequest {
+interface ShardSizeRequest {
   readonly kind: "ask-size";
 }
 

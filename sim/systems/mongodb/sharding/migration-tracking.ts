@@ -27,7 +27,7 @@ export function isInMigratedRange(
   return contains(range, getCachedKeyHash(documentKey?.key ?? name, salt));
 }
 
-export const getMigratedRange = ({ move, until }: OutgoingMigration): KeyRange => ({
+const getMigratedRange = ({ move, until }: OutgoingMigration): KeyRange => ({
   from: move.from,
   to: until,
 });

@@ -17,7 +17,7 @@ import { startSingleServer } from "./single-server.ts";
 
 export type TableRow = readonly [key: string, value: number];
 
-export type Outcome =
+type Outcome =
   | { readonly status: "waits"; readonly blockers: readonly number[] }
   /** `rows` are the rows that the statement read, or matched and changed. */
   | { readonly status: "done"; readonly rows: readonly TableRow[] }

@@ -44,7 +44,7 @@ const getTargetStorageCount = (state: ReplicaState): number =>
   listTemporaryLogReplicas(state).length === state.logMembers.length ? groupSize : groupSize - 1;
 
 /** A cheap test for whether the group may need healing. */
-export const mayNeedHealing = (state: ReplicaState): boolean =>
+const mayNeedHealing = (state: ReplicaState): boolean =>
   state.role === "leader" &&
   state.setup.control !== undefined &&
   (listTemporaryLogReplicas(state).length > 0 ||
@@ -74,7 +74,7 @@ export function onHealTimer(state: ReplicaState, at: LocalTime, effects: Replica
 }
 
 /** Returns the members that are silent for too long and not covered by node heartbeats. */
-export function findUnresponsiveMembers(state: ReplicaState, at: LocalTime): Address[] {
+function findUnresponsiveMembers(state: ReplicaState, at: LocalTime): Address[] {
   const { failureDetectionTimeout } = state.setup.config;
   return state.peers.filter((peer) => {
     const respondedAt = state.maintenance?.answered.get(peer);

@@ -72,7 +72,7 @@ export interface QueuedRecord {
 }
 
 /** A subset of the partition keys, for which one call runs at a time. */
-export interface FunctionLane extends BatchProgress {
+interface FunctionLane extends BatchProgress {
   readonly queue: QueuedRecord[];
   phase: "idle" | "gathering" | "calling" | "backing-off";
 }

@@ -130,6 +130,7 @@ test("no code searches our own notes or error messages; add a field to the note 
     "cli/catalog/user-scenario/user-code-error.ts": "errors of Node.js",
     "cli/commands/command.ts": "errors of commander",
     "cli/commands/sweep/redis/connect.ts": "errors of Redis",
+    "cli/migrations/run-files.ts": "notes that earlier releases stored",
     "reports/browser/playground.ts": "final punctuation",
     "scenarios/engine/model-checker/explore.ts": "the check's name in a model's result",
     "sim/kernel/check-mode/checked.ts": "errors of V8",

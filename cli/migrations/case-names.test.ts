@@ -42,3 +42,11 @@ test("--case accepts the name that an old run file has", (t) => {
   for (const name of ["asking off", "dynamodb, asking off"])
     t.is(selectCase(cases, name), cases[1]!);
 });
+
+test("--case accepts the old names of PostgreSQL and MySQL", (t) => {
+  const cases = [{ name: "mysql, local" }, { name: "postgres, remote_apply" }];
+  const lead = { labels: { "postgres, remote_apply": "postgres:remote_apply" } };
+  t.is(selectCase(cases, "relational, mysql:local", lead), cases[0]!);
+  for (const name of ["relational:remote_apply", "relational, remote_apply"])
+    t.is(selectCase(cases, name, lead), cases[1]!);
+});

@@ -2,6 +2,7 @@
 
 import { resolveScenarioAlias } from "../../scenarios/catalog/aliases.ts";
 import { fuzzPrefix } from "../../scenarios/engine/fuzz/prefix.ts";
+import { toStandardSpec } from "../../scenarios/systems/registry/databases.ts";
 import { caseAliases } from "./case-aliases.ts";
 
 function findCaseName(scenario: string, old: string): string | undefined {
@@ -41,8 +42,16 @@ export function toStandardCase(scenario: string, name: string, engine?: string):
 export const toStandardQuotedCase = (scenario: string, check: string): string =>
   check.replace(/(?<=").+(?="$)/, (old) => findCaseName(scenario, old) ?? old);
 
-/** Lists the names that a case can have in the `config.json` of an earlier release, without its system. */
-export const listOldCaseNames = (name: string): readonly string[] =>
-  Object.values(caseAliases).flatMap((names) =>
-    Object.keys(names).filter((old) => names[old] === name),
+/** Whether `given` is what an earlier release called a case that now has these names. */
+export function isOldCaseName(given: string, names: readonly string[]): boolean {
+  const renamed = Object.values(caseAliases).flatMap((aliases) =>
+    Object.entries(aliases).flatMap(([old, name]) =>
+      given === old || given.endsWith(`, ${old}`) ? name : [],
+    ),
   );
+  const byEngine = ["postgres", "mysql"].flatMap((engine) => [
+    toStandardSpec(given, engine),
+    toStandardCase("", given, engine),
+  ]);
+  return [...renamed, ...byEngine].some((name) => names.includes(name));
+}

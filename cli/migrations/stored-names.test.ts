@@ -114,3 +114,14 @@ test("the summary and the page of merged shards have the present names [check]",
       t.is(oldNames.exec(text)?.[0], undefined);
   }
 });
+
+test("a merged study has the present name of its varied setting [check]", async (t) => {
+  const { type, path } = createCli(t);
+  for (const shard of ["study-one.jsonl", "study-two.jsonl"]) {
+    const text = readFileSync(path(shard), "utf8");
+    writeFileSync(path(shard), text.replaceAll("failureDetectionTimeout", "detection"));
+  }
+  const { out } = await type("merge study-one.jsonl study-two.jsonl");
+  t.regex(out, /failureDetectionTimeout/);
+  t.notRegex(out, /\bdetection\b/);
+});

@@ -1,6 +1,8 @@
 /** Converts the `results.jsonl` of earlier releases. */
 
-import type { CaseSample, SeedEvidence } from "../../properties/results/study-result.ts";
+import type { CaseSample, SeedEvidence, Variant } from "../../properties/results/study-result.ts";
+import { fuzzPrefix } from "../../scenarios/engine/fuzz/prefix.ts";
+import { findAliasScope, resolveAliases } from "../../sim/parts/settings/resolve-aliases.ts";
 import type { SweepPlan } from "../commands/sweep/plan.ts";
 import { type CaseProperty, compactLine, type SeedLine } from "../commands/sweep/seed-line.ts";
 import { toStandardCase, toStandardSystem } from "./case-names.ts";
@@ -25,9 +27,44 @@ export function migrateSweepResults<Head extends SweepPlan & Versioned>(
 ): StoredResults<Head> {
   const { head, lines } = results;
   if (!hasOldNames(head)) return results;
+  const rename = createSettingMigration(lines);
+  const renameAll = (changes: Variant["values"]) =>
+    Object.fromEntries(Object.entries(changes).map(([name, value]) => rename(name, value)));
+  const { manner, vary } = head;
+  const varied = Object.entries(vary ?? {}).map(([name, values]) => [
+    rename(name, "")[0],
+    values.map((value) => rename(name, value)[1]),
+  ]);
   return {
-    head: migrateSweepHeader(head),
-    lines: lines.map((line) => compactLine(migrateLine(head, line))),
+    head: {
+      ...migrateSweepHeader(head),
+      manner: { ...manner, changes: renameAll(manner.changes) },
+      ...(vary && { vary: Object.fromEntries(varied) }),
+    },
+    lines: lines.map((stored) => {
+      const line = migrateLine(head, stored);
+      const variant = line.variant && { ...line.variant, values: renameAll(line.variant.values) };
+      return compactLine({ ...line, ...(variant && { variant }) });
+    }),
+  };
+}
+
+/** An old name depends on the system. It stays if the sweep's systems give it several meanings. */
+function createSettingMigration(lines: readonly SeedLine[]) {
+  const systems = lines.flatMap(({ samples = [], scenario }) => [
+    scenario.startsWith(fuzzPrefix) ? scenario.slice(fuzzPrefix.length) : "",
+    ...samples.map(({ system = "" }) => system),
+  ]);
+  const scopes = [...new Set(systems)].flatMap((system) => findAliasScope(system) ?? []);
+  const hasControl = lines.some(({ scenario }) => scenario === "leader-election");
+  return (name: string, value: string): readonly [string, string] => {
+    // The topic has a control of this name.
+    if (hasControl && name === "detection") return [name, value];
+    const meanings = new Map(
+      scopes.flatMap((scope) => Object.entries(resolveAliases(scope, { [name]: value }))),
+    );
+    meanings.delete(name);
+    return meanings.size === 1 ? [...meanings][0]! : [name, value];
   };
 }
 

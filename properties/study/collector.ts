@@ -1,5 +1,6 @@
 /** Collects the runs of a study in columns. The result does not depend on the order of arrival. */
 
+import { getSystemFamily } from "../../sim/parts/settings/system-family.ts";
 import { findMetricRecord } from "../metrics/metric-labels.ts";
 import { mergeAssumedValues } from "../outcome/assumed-values.ts";
 import { classifyCap } from "../outcome/cap.ts";
@@ -214,7 +215,7 @@ export class StudyCollector {
     const counts = new Map<string, Map<string, string>>();
     const sorted = all
       .map(({ first, metrics }) => {
-        const key = JSON.stringify([first.name.scenario, first.system]);
+        const key = JSON.stringify([first.name.scenario, getSystemFamily(first.system ?? "")]);
         const known = counts.get(key) ?? new Map<string, string>();
         for (const [name, { unit }] of metrics) if (isZeroIfAbsent(name)) known.set(name, unit);
         counts.set(key, known);

@@ -4,7 +4,7 @@ import { findLeadLabel, type Lead } from "../../../properties/results/lead.ts";
 import type { Case } from "../../../scenarios/engine/scenario.ts";
 import { tryParseJson } from "../../../scenarios/inputs/parsing.ts";
 import { findNearestName } from "../../../sim/parts/text/nearest.ts";
-import { listOldCaseNames } from "../../migrations/case-names.ts";
+import { isOldCaseName } from "../../migrations/case-names.ts";
 import { UsageError } from "../../process/usage-error.ts";
 
 export interface ExportContent {
@@ -23,14 +23,20 @@ export function readStoredLabels(file: string): Labels {
 }
 
 /** Lists the names that `--case` accepts, starting with the label that reports show. */
-export function listCaseNames({ name, chosen }: NamedCase, lead: Labels): readonly string[] {
+function listCaseNames({ name, chosen }: NamedCase, lead: Labels): readonly string[] {
   const { label, names: merged = [name] } = chosen?.merged ?? {};
   const names = merged.flatMap((each) => [each, each.replace(/^.*?, /, "")]);
   const labels = [label, ...names.map((each) => findLeadLabel(lead, each)), chosen?.column?.name];
-  const system = name.split(", ")[0];
-  const old = names.flatMap(listOldCaseNames).flatMap((each) => [each, `${system}, ${each}`]);
-  return [...labels, ...names, ...old].filter((each) => typeof each === "string");
+  return [...labels, ...names].filter((each) => typeof each === "string");
 }
+
+export const findCase = <Named extends NamedCase>(
+  cases: readonly Named[],
+  given: string,
+  lead: Labels,
+): Named | undefined =>
+  cases.find((each) => listCaseNames(each, lead).includes(given)) ??
+  cases.find((each) => isOldCaseName(given, listCaseNames(each, lead)));
 
 /**
  * Returns the case with the given name or label, or the first case by default.
@@ -46,7 +52,7 @@ export function selectCase<Named extends NamedCase>(
   if (found !== undefined) return found;
   if (caseName === undefined)
     throw new UsageError("the history is empty: expected the history of a run");
-  const labeled = cases.find((each) => listCaseNames(each, lead).includes(caseName));
+  const labeled = findCase(cases, caseName, lead);
   if (labeled !== undefined) return labeled;
   const labels = cases.map((each) => listCaseNames(each, lead)[0]!);
   const nearest = findNearestName(caseName, labels);

@@ -35,7 +35,7 @@ import {
   formatExamples,
   type OutputFlags,
 } from "../command.ts";
-import { listCaseNames } from "../export/content.ts";
+import { findCase } from "../export/content.ts";
 import { locateScenario } from "../replay/run-sources.ts";
 import { readStoredArgument, scenarioOption } from "../replay/stored-argument.ts";
 import {
@@ -170,10 +170,14 @@ async function shrinkRun(
     throw new OwnCrash(seedResult.crash, formatUnitReplay(unit, options));
   const labeled =
     flags.case &&
-    prepare(applyScenarioOptions(scenario, options), {
-      seed: unit.seed,
-      changes: options.changes,
-    }).find((each) => listCaseNames(each, scenario.lead).includes(flags.case!));
+    findCase(
+      prepare(applyScenarioOptions(scenario, options), {
+        seed: unit.seed,
+        changes: options.changes,
+      }),
+      flags.case,
+      scenario.lead,
+    );
   const failures = selectFailures(seedResult, labeled ? { ...flags, case: labeled.name } : flags);
   const paint = createPaint(io.out, io, flags.color);
   if (failures.length === 0) return reportNothingToShrink(io, origin, seedResult, flags, paint);

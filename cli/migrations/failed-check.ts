@@ -1,3 +1,5 @@
+import { getSystemChecks } from "../../properties/contracts/system-checks.ts";
+import { toStandardCheck } from "../../properties/results/check-aliases.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import type { Versioned } from "./releases.ts";
 import { hasOldNames } from "./stored-names.ts";
@@ -15,15 +17,23 @@ function removeUnits(name: string): string {
   return low ? `${metric} at least ${low}` : high ? `${metric} at most ${high}` : name;
 }
 
-/** Converts the name of the limit that a shrunk file breaks. Only its scenario has the units. */
-export function migrateLimitName<
+/**
+ * Finds the check that a shrunk file breaks. Only its scenario has the units of a limit, and shows
+ * whether a name that looks old belongs to the user's own check.
+ */
+export function migrateFailedCheck<
   File extends Versioned & { readonly breaks?: { readonly property: string } },
 >(file: File, { cases }: Scenario): File {
   const { breaks } = file;
   if (breaks === undefined || !hasOldNames(file)) return file;
-  const names = cases.flatMap(({ expect }) => expect.map(({ property }) => property.name));
+  const names = cases
+    .flatMap(({ expect, system }) => {
+      const { invariants, guarantees = [] } = getSystemChecks(system);
+      return [...invariants, ...[...expect, ...guarantees].map(({ property }) => property)];
+    })
+    .map(({ name }) => name);
   const property =
     names.find((name) => name === breaks.property) ??
-    names.find((name) => removeUnits(name) === breaks.property);
+    names.find((name) => [removeUnits(name), toStandardCheck(name)].includes(breaks.property));
   return property === undefined ? file : { ...file, breaks: { ...breaks, property } };
 }

@@ -1,6 +1,9 @@
 import test from "ava";
+import { linearizable } from "../../properties/checks/histories/linearizable.ts";
+import { holds } from "../../scenarios/engine/scenario.ts";
 import { buildScenario } from "../../scenarios/scenario-file/build-scenario.ts";
-import { migrateLimitName } from "./limit-names.ts";
+import { migrateFailedCheck } from "./failed-check.ts";
+import { migrateShrunkFile } from "./run-files.ts";
 
 const scenario = buildScenario({
   systems: "dynamodb",
@@ -22,5 +25,14 @@ for (const [version, stored, expected] of [
 ] as const)
   test(`"${stored}" in a shrunk file of ${version} is "${expected}"`, (t) => {
     const file = { version, breaks: { property: stored } };
-    t.like(migrateLimitName(file, scenario), { breaks: { property: expected } });
+    t.like(migrateFailedCheck(file, scenario), { breaks: { property: expected } });
   });
+
+test("a user's check keeps a name that a built-in check once had", (t) => {
+  const expect = [holds({ ...linearizable, name: "writes-in-order" })];
+  const own = { ...scenario, cases: [{ ...scenario.cases[0]!, expect }] };
+  const breaks = { property: "writes-in-order" };
+  const stored = { version: "0.9.0", scenario: "./mine.ts", case: "mine", breaks };
+  const file = migrateShrunkFile({ ...stored, operations: [], faults: [] });
+  t.like(migrateFailedCheck(file, own), { breaks });
+});

@@ -123,7 +123,10 @@ for (const key of ["hintsStored", "leaderships", "refusedVotes"])
   });
 
 test("--json has the names that --metrics and expect use [check]", async (t) => {
-  const { out } = await createTestCli(t).type("run", "leader-crash", "--seed", "1", "--json");
+  const scenarios = new URL("../scenarios/catalog/", import.meta.url);
+  const { out } = await createTestCli(t)
+    .with({ scenarios })
+    .type("run", "leader-crash", "--seed", "1", "--json");
   const [{ measures, properties }] = JSON.parse(out).cases;
   t.true(measures.writeAttemptsServed.value > 0.9);
   t.is(measures.writeOk, undefined);

@@ -36,7 +36,9 @@ export function measureText(measure: Measure): string {
  * "pagesPerQuery" is 5.56, not "5.56 pages".
  */
 export function valueText(name: string, measure: Measure): string {
-  const words = nameText(name).split(" ");
+  const words = nameText(name)
+    .replace(/\b[rw]cu\b/i, "units")
+    .split(" ");
   const isUnitInName = measure.unit !== "share" && words.includes(measure.unit);
   return isUnitInName && isPrecise(measure) ? plainText(measure.value) : measureText(measure);
 }

@@ -158,7 +158,7 @@ for (const name of scenarioNames) {
   });
 
   if (!isUpdate && readSeeds().length > 1) {
-    test.serial(`${name} matches its golden file on seed 2 [check]`, async (t) => {
+    test.serial(`${name} matches its golden file on seed 2 [slow]`, async (t) => {
       assertMatches(t, runGolden(await load(name), 2).text, name, readSeeds()[1]);
     });
   }

@@ -20,7 +20,7 @@ export function withFiles<Result>(dropped: readonly DroppedFile[], read: () => R
   }
 }
 
-function readFileSync(path: string): Uint8Array {
+export function readFileSync(path: string): Uint8Array {
   const file = files.find(({ name }) => path === name || path === `/${name}`);
   if (file !== undefined) return file.bytes;
   throw new RangeError("the playground can read only the files that you drop on it");

@@ -45,6 +45,14 @@ test("a relational case is named after its engine", (t) => {
   for (const [run, standard] of [
     [{ scenario: "own.yaml" }, "postgres, on"],
     [{ scenario: "fuzz:relational", inputs: { drawn: [["engine=mysql"]] } }, "mysql, on"],
+    [{ scenario: "own.yaml", inputs: { text: "systems: [relational:on, mysql]" } }, "postgres, on"],
+    [
+      {
+        scenario: "own.yaml",
+        inputs: { text: "systems: relational\nsettings: { engine: mysql }" },
+      },
+      "mysql, on",
+    ],
     [{ scenario: "own.yaml@mysql:on" }, "mysql, on"],
     [{ scenario: "own.yaml", changes: { engine: "mysql" } }, "mysql, on"],
     [{ scenario: "own.yaml", inputs: { text: "settings: { engine: mysql }" } }, "mysql, on"],

@@ -41,7 +41,7 @@ export function createCaseMigration(run: CaseOrigin): (name: string) => string {
 function findEngine({ scenario, changes, inputs }: CaseOrigin): string | undefined {
   if (/"engine=mysql"/.test(JSON.stringify(inputs?.drawn ?? ""))) return "mysql";
   const source = splitSystemSuffix(scenario).system ?? `${scenario} ${inputs?.text}`;
-  return (
-    changes?.engine ?? (/mysql/i.test(source) && !/postgres/i.test(source) ? "mysql" : undefined)
-  );
+  // Without the setting, "relational" is PostgreSQL.
+  const postgres = /\bengine\W+mysql/i.test(source) ? /postgres/i : /postgres|relational/i;
+  return changes?.engine ?? (/mysql/i.test(source) && !postgres.test(source) ? "mysql" : undefined);
 }

@@ -166,3 +166,15 @@ test("the phases of a failover become its causes", (t) => {
     /^8 s of failure.*, 1 s of waiting for an election.*, 2 s of .* majority.*, 5 s of .* replication and 6 s of a network partition/,
   );
 });
+
+test("a label that names the relational database gets the name of its engine", (t) => {
+  const stored = readResult("../../test/released/0.9.0/results.json.gz");
+  const name = "relational, local";
+  const cases = [{ ...stored.cases[0]!, name, system: "relational" }];
+  const { lead } = migrateResult({
+    ...stored,
+    cases,
+    lead: { labels: { [name]: "relational:local" } },
+  });
+  t.deepEqual(lead?.labels, { "postgres, local": "postgres:local" });
+});

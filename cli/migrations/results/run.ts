@@ -64,11 +64,19 @@ const findEngine = (result: CaseResult | undefined) =>
 const renameCase = ({ scenario, cases }: RunResult, name: string): string =>
   toStandardCase(scenario, name, findEngine(cases.find((each) => each.name === name)));
 
+/** A file's system is labeled with its name and level, such as "relational:local". */
+const migrateLabel = (label: string, stored: CaseResult): string =>
+  label.replace(
+    /^(relational|postgresql)(?=:|$)/,
+    toStandardSystem("relational", findEngine(stored)),
+  );
+
 function migrateNamedCase(scenario: string, stored: CaseResult): CaseResult {
   const engine = findEngine(stored);
   const rename = (name: string) => toStandardCase(scenario, name, engine);
   return convertFields(migrateCase(stored, scenario, stored.system), {
     name: rename,
+    label: (label) => migrateLabel(label, stored),
     system: (system) => toStandardSystem(system, engine),
     mergedCases: convertEach(rename),
   });
@@ -85,6 +93,15 @@ function migrateLead(lead: Lead, result: RunResult): Lead {
   );
   return convertFields(lead, {
     metrics: convertEach(toStandardCheck),
-    labels: (labels) => renameKeys(labels, (key) => caseKeys.get(key) ?? toStandardCheck(key)),
+    labels(labels) {
+      const entries = Object.entries(labels).map(([key, label]) => {
+        const owner = result.cases.find(({ name }) => name === key);
+        return [key, owner ? migrateLabel(label, owner) : label] as const;
+      });
+      return renameKeys(
+        Object.fromEntries(entries),
+        (key) => caseKeys.get(key) ?? toStandardCheck(key),
+      );
+    },
   });
 }

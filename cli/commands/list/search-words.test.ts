@@ -144,7 +144,7 @@ test("the closest match of a search is listed first [slow]", async (t) => {
 
 test("an expected failure names another case as the list of cases does [slow]", async (t) => {
   const { out } = await createTestCli(t).with({ scenarios }).type("list", "write-quorum");
-  t.regex(out, /times that of\s+"quorum of three"/);
+  t.regex(out, /times\s+that\s+of\s+"quorum of three"/);
 });
 
 test("the list opens with the five core topics and fits one screen", async (t) => {

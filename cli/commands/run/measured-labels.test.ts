@@ -4,6 +4,7 @@ import test, { type ExecutionContext } from "ava";
 import { readQuorateHistory } from "../../../properties/checks/history-files/quorate-history.ts";
 import { formatOperation } from "../../../properties/outcome/operation-text.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
+import { formatRunFile, parseRunFile } from "../../run-store/run-file.ts";
 
 function createFile(t: ExecutionContext, text: string) {
   const cli = createTestCli(t);
@@ -115,12 +116,12 @@ duration: 1s`,
   t.regex(err, /by-state is a GSI.*remove --reads strong/s);
   // Release 0.4.0 accepted the flag and sent eventually consistent queries.
   await gsi.run("--reads", "eventual", "--out", gsi.folder);
-  const stored = JSON.parse(
-    gsi.read("config.json").replace(/"reads": ?"eventual"/, '"reads":"strong"'),
-  );
-  writeFileSync(join(gsi.folder, "config.json"), JSON.stringify({ ...stored, version: "0.4.0" }));
-  t.is(stored.load.reads, "strong");
-  t.true(JSON.parse((await gsi.cli.type("replay", gsi.folder, "--json")).out).identical);
+  const { run } = parseRunFile(gsi.read("config.json"), "config.json");
+  const stored = { ...run, version: "0.4.0", load: { reads: "strong" } };
+  writeFileSync(join(gsi.folder, "config.json"), formatRunFile(stored));
+  const replay = await gsi.cli.type("replay", gsi.folder, "--json");
+  t.is(replay.code, 1);
+  t.like(JSON.parse(replay.out), { identical: false, recordedResult: { verdict: "holds" } });
 
   const lsi = withIndex("sortKey: state");
   t.like(await lsi.run("--reads", "strong", "--out", lsi.folder), { code: 0, err: "" });

@@ -63,7 +63,7 @@ test("a log is read against the table's name and key schema, also on replay [slo
   );
   t.is(code, 0, text);
   t.regex(text, /4 requests, 0 lines rejected ignored 1 request to audit/);
-  t.regex(text, /write ?partitions 1 /i);
+  t.regex(text, /partitionsWritten 1 /);
   t.regex(text, /writes 16 /);
   t.regex((await type("replay", "here")).out, /\nidentical — /);
 });

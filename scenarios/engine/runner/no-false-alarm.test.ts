@@ -61,8 +61,8 @@ test("the log position of every write is recorded even if the log is truncated e
 });
 
 for (const [scenario, name, seed] of [
-  [pathOfARequest, "routers know the way", 36],
-  [savedCapacity, "60 s are kept", 6],
+  [pathOfARequest, "cached routes", 36],
+  [savedCapacity, "60 s of burst capacity", 6],
 ] as const) {
   test(`${scenario.name}, ${name}: seed ${seed} is near the expected limit and passes [slow]`, (t) => {
     const cases = scenario.cases.filter((each) => each.name === name);

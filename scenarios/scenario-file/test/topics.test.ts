@@ -105,7 +105,7 @@ test("a file reproduces index-lag [slow]", async (t) => {
     `table: {indexes: [{partitionKey: customer}]}
 workload: {rate: 60/s, writes: 1, keys: 4000, items: 0, attributes: {customer: 500}}
 duration: 15s`,
-    checksOf(indexLag, "an ordinary day"),
+    checksOf(indexLag, "normal conditions"),
   );
   t.is(verdict, "holds", failures);
 });
@@ -117,7 +117,7 @@ settings: {burstSeconds: 0, gsiMinQueueSize: 300}
 client: {attempts: 1}
 workload: {rate: 80/s, requests: add-one, sets: customer, keys: 100, items: 0, attributes: {customer: 1M}}
 duration: 8s`,
-    checksOf(backPressure, "an index too small"),
+    checksOf(backPressure, "underprovisioned GSI"),
   );
   t.is(verdict, "holds", failures);
 });
@@ -131,7 +131,7 @@ faults:
   - {at: 6s, crash: replicator-orders-us-eu, for: 500ms}
   - {at: 7s, crash: storage-eu-a-1, for: 2s}
 duration: 12s`,
-    checksOf(globalTable, "the last writer wins"),
+    checksOf(globalTable, "the later timestamp wins (DynamoDB)"),
   );
   t.is(verdict, "holds", failures);
 });
@@ -174,7 +174,7 @@ duration: ${seconds}s`);
     // Isolating the key takes one split on each side of it.
     "after.writeUnitsPerSecond": await measure("hot:0.9:20000", 13, 16.5),
   };
-  const bounds = checksOf(hotPartition, "one hot item").flatMap(({ property }) =>
+  const bounds = checksOf(hotPartition, "most traffic on one hot key").flatMap(({ property }) =>
     property.kind === "figure" ? [runMetricCheck(property, measures as never, new Map())] : [],
   );
   t.like(bounds, [{ verdict: "holds" }, { verdict: "holds" }]);

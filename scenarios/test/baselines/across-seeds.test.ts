@@ -36,8 +36,8 @@ function assertNear(t: ExecutionContext, found: number, computed: number, tolera
 }
 
 test("six empty servers cause the computed share of missed reads, with and without read repair [slow]", (t) => {
-  const unrepaired = runSeeds(sixEmptyServers, "six empty servers", 16);
-  const repaired = runSeeds(sixEmptyServers, "six empty servers, read repair", 16);
+  const unrepaired = runSeeds(sixEmptyServers, "six empty servers join", 16);
+  const repaired = runSeeds(sixEmptyServers, "six empty servers join, with read repair", 16);
   // A key has 3 replicas among 27 servers, of which 6 are empty.
   const twoEmpty = (3 * 6 * 5 * 21) / (27 * 26 * 25);
   const threeEmpty = (6 * 5 * 4) / (27 * 26 * 25);
@@ -58,7 +58,7 @@ test("six empty servers cause the computed share of missed reads, with and witho
 });
 
 test("static division gives a hot partition an eighth of the table's throughput [slow]", (t) => {
-  const runs = runSeeds(raisingThroughput, "static division", 12);
+  const runs = runSeeds(raisingThroughput, "capacity divided evenly among partitions", 12);
   // The other seven partitions each receive one write per second.
   assertNear(t, average(runs, "raised.admittedPerSecond"), 600 / 8 + 7, 0.02);
   assertNear(t, average(runs, "lowered.admittedPerSecond"), 500 / 8 + 7, 0.02);
@@ -66,7 +66,7 @@ test("static division gives a hot partition an eighth of the table's throughput 
 
 test("consistency level ONE returns stale reads of a hot key on each of 30 seeds [slow]", (t) => {
   t.is(simulate(choosingALevel, { seed: 7 }).verdict, "holds");
-  for (const { verdict, sentence } of runSeeds(choosingALevel, "ONE, hot key", 30)) {
+  for (const { verdict, sentence } of runSeeds(choosingALevel, "Cassandra, ONE, hot key", 30)) {
     t.is(verdict, "holds", sentence);
   }
 });

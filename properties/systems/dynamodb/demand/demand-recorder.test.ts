@@ -87,7 +87,7 @@ test("there is no limit without admission control [slow]", (t) => {
 });
 
 test("a split does not make one hot key look like two busy partitions [slow]", (t) => {
-  const cases = hotPartition.cases.filter(({ name }) => name === "one hot item");
+  const cases = hotPartition.cases.filter(({ name }) => name === "most traffic on one hot key");
   const options = { seed: 11, mode: "fast", record: true } as const;
   const { demand } = runScenario({ ...hotPartition, cases }, options).recording.cases[0]!;
   const [hot, other] = demand!.resources[0]!.busiest.map(({ requested }) => Math.max(...requested));

@@ -283,7 +283,7 @@ const failures = {
 };
 
 for (const [body, reason] of Object.entries(failures)) {
-  test(`the run fails: ${body.replace("\n", " ")} [check]`, (t) => {
+  test(`the run fails: ${body.replace("\n", " ")} [slow]`, (t) => {
     t.regex(findFailure(createScenario(writeProgram(t, atStart(body))))?.reason ?? "", reason);
   });
 }

@@ -394,7 +394,7 @@ async function expectItemOrder({ put, clock, streamHandler }: Tools): Promise<vo
 
 for (const seeds of [1, 100]) {
   test.serial(
-    `the records of an item stay in order across shards${seeds > 1 ? ", on many seeds" : ""} [check]`,
+    `the records of an item stay in order across shards${seeds > 1 ? ", on many seeds [slow]" : ""}`,
     async (t) => {
       const { faults } = await check(expectItemOrder, { seeds, faults: shardFaults });
       t.is(faults["split-partition"], 2 * seeds);

@@ -53,7 +53,7 @@ for (const line of [
   "film a.yaml --seed 1",
   "shrink a.yaml --seed 1",
 ]) {
-  test(`--parameter sets a scenario file's table and stores no secret: ${line} [check]`, async (t) => {
+  test(`--parameter sets a scenario file's table and stores no secret: ${line} [slow]`, async (t) => {
     const { run, listFiles } = setUp(t);
     const { out, err, code } = await run(`${line} ${parameters}`);
     t.true(code <= 2, err);

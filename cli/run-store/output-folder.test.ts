@@ -131,7 +131,7 @@ for (const [line, name] of [
   [site, "index.html"],
   [site, "docs/tutorial.html"],
 ] as const) {
-  test(`${line} backs up an edited ${name}, and rejects the user's before any work [check]`, async (t) => {
+  test(`${line} backs up an edited ${name}, and rejects the user's before any work [slow]`, async (t) => {
     const { type, write, read, readAll } = createFolder(t);
     const { code } = await type(line);
     const text = read(`o/${name}`);
@@ -186,7 +186,7 @@ for (const [line, invalid] of [
   [comparisonOfSeeds, `${comparisonOfSeeds} --rate 900000/s --duration 1h`],
   [site, "site two-cases crashes"],
 ] as const) {
-  test(`${invalid} has no result, so the output of ${line} stays [check]`, async (t) => {
+  test(`${invalid} has no result, so the output of ${line} stays [slow]`, async (t) => {
     const { type, readAll } = createFolder(t);
     await type(line);
     const before = readAll();

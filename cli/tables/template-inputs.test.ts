@@ -203,7 +203,7 @@ const excessiveFiles: Readonly<Record<string, readonly [create: () => string, me
 };
 
 for (const [name, [create, message]] of Object.entries(excessiveFiles)) {
-  test(`a table file with ${name} is rejected [check]`, async (t) => {
+  test(`a table file with ${name} is rejected [slow]`, async (t) => {
     const { code, err } = await createCli(t, { file: create() })("plan --table file");
     t.is(code, 254);
     t.regex(err, message);

@@ -47,7 +47,7 @@ function inspect({ cases: [recording] }: RunRecording, caseCount = 1) {
 }
 
 for (const system of ["dynamodb", "dynamo", "cassandra", "mongodb", "postgres"]) {
-  test(`${system}: every request has a path whose times match the history and the trace [check]`, async (t) => {
+  test(`${system}: every request has a path whose times match the history and the trace [slow]`, async (t) => {
     const { scenario, run } = await record(system, isolate("a"));
     const { requests, operations, result, select } = inspect(run);
     const events = new Set<string>();

@@ -8,7 +8,7 @@ const run = async (description: object) =>
   simulate(await parseScenario(JSON.stringify(description)), { seed: 1 });
 
 for (const [name, description] of Object.entries(healthy))
-  test(`no overload: ${name} [check]`, async (t) => {
+  test(`no overload: ${name} [slow]`, async (t) => {
     const { verdict, cases } = await run(description);
     t.is(verdict, "holds");
     t.is(cases[0]!.facts!.overloads, undefined);

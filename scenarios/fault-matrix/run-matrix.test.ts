@@ -87,7 +87,7 @@ for (const [subject, verdict, file, row] of [
     "outage of us-east-1",
   ],
 ] as const)
-  test(`the verdict of survives with ${subject} is "${verdict}" [check]`, async (t) => {
+  test(`the verdict of survives with ${subject} is "${verdict}" [slow]`, async (t) => {
     const cell = await runRow(`${file}\nexpect: { survives: [crash, outage, partition] }`, row);
     t.is(cell.verdict, verdict, cell.summary);
     if (verdict !== "holds") t.regex(cell.reason!, /^recovers before the repair: /);

@@ -73,5 +73,5 @@ const earlierAlarms = [
 ] as const;
 
 for (const [database, seed, title] of earlierAlarms)
-  test(`${title} [check]`, (t) =>
+  test(`${title} [slow]`, (t) =>
     t.deepEqual(listAlarms(simulate(drawExemptRun(database, seed), { seed })), []));

@@ -14,7 +14,7 @@ for (const [system, name, message, status] of [
   ["dns-2025", "dns-outage-of-2025", /newest plan \d+/, "no address"],
   ["metadata-2015", "metadata-storm-of-2015", /: answer \d+/, "serving"],
 ] as const) {
-  test(`a trace of ${system} describes its messages [check]`, async (t) => {
+  test(`a trace of ${system} describes its messages [slow]`, async (t) => {
     const { out } = await createTestCli(t)
       .with({ scenarios })
       .type("trace", name, "--seed", "1", "--until", "10s");
@@ -22,7 +22,7 @@ for (const [system, name, message, status] of [
     t.false(/undefined|\[object Object\]/.test(out));
   });
 
-  test(`a recording of ${system} is plain data and has the status of its nodes [check]`, async (t) => {
+  test(`a recording of ${system} is plain data and has the status of its nodes [slow]`, async (t) => {
     const scenario: Scenario = (await import(scenarioFiles.get(name)!.href)).default;
     const { recording } = runScenario(
       { ...scenario, cases: scenario.cases.slice(0, 1) },

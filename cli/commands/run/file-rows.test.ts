@@ -206,7 +206,7 @@ faults: [{at: 2s, priorities: [a, b, c], delay: 20ms, for: 4s}]`,
 ];
 
 for (const [title, file, ...expected] of wordings) {
-  test(`${title} [check]`, async (t) => {
+  test(`${title} [slow]`, async (t) => {
     const { text } = await run(t, `${file}\nduration: 8s`);
     for (const pattern of expected) t.regex(text, pattern);
   });

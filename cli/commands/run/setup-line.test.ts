@@ -96,7 +96,7 @@ for (const [keys, assumed] of [
   [`systems: ["dynamo:R2W2", dynamodb]\n${rate}`, /^ for DynamoDB: strong reads/],
   [`systems: [dynamodb, "dynamodb:eventual"]\n${rate}`, /^ for dynamodb: strong reads/],
 ] as const)
-  test(`only open choices are assumed: ${collapse(keys)} [check]`, async (t) => {
+  test(`only open choices are assumed: ${collapse(keys)} [slow]`, async (t) => {
     const { line } = await run(t, `${keys}\nduration: 1s`);
     t.regex(line.split("Assumed")[1] ?? "", assumed ?? /^$/);
   });
@@ -123,7 +123,7 @@ for (const [command, expected] of [
   ["compare --seeds 1..3", crashLine],
   ["run --faults each", `DynamoDB, 10 requests/s. Each fault lasted 21 s. ${strong}`],
 ] as const)
-  test(`${command} has the same setup line in the terminal and on its page [check]`, async (t) => {
+  test(`${command} has the same setup line in the terminal and on its page [slow]`, async (t) => {
     const { line, directory } = await run(t, crash, `${command} --report page.html`);
     t.is(line, expected);
     const { document } = parseHTML(readFileSync(join(directory, "page.html"), "utf8"));

@@ -62,7 +62,7 @@ for (const [who, lock] of [
   ["here", { tool: "quorate", host: currentProcess.host, pid: exitedProcessId(), count: 7 }],
   ["on another machine", { tool: "quorate", host: "elsewhere", pid: 1, count: 7 }],
 ] as const) {
-  test(`the leftovers of a sweep that was killed ${who} are removed [check]`, async (t) => {
+  test(`the leftovers of a sweep that was killed ${who} are removed [slow]`, async (t) => {
     const { type, directory } = createTestCli(t);
     const mine = join(directory, "mine");
     mkdirSync(join(mine, `.quorate-${currentProcess.host}-${exitedProcessId()}-0123456789ab`), {

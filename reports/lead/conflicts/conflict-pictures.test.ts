@@ -115,7 +115,7 @@ for (const [scenario, expected] of [
   [truncation, ["false-conflict", "sequential"]],
   [clockSkew, ["later-write-lost"]],
 ] as const) {
-  test(`${scenario.name}: the drawn versions match the history [check]`, (t) => {
+  test(`${scenario.name}: the drawn versions match the history [slow]`, (t) => {
     for (const seed of [2, 3]) {
       const { cases } = record(scenario, seed, expected.length);
       t.deepEqual(

@@ -27,13 +27,13 @@ for (const bug of fleetBugCatalog) {
   const row = rows.get(name);
   const first = (row?.catches ?? "").indexOf("1") + 1;
 
-  test(`${name} is caught by ${caughtBy.name}: ${statement} [check]`, (t) => {
+  test(`${name} is caught by ${caughtBy.name}: ${statement} [slow]`, (t) => {
     t.is(row?.caughtBy, caughtBy.name);
     const { caught } = runReproduction(buildReproduction(bug, true), caughtBy.name, first);
     t.true(caught, `seed ${first}`);
   });
 
-  test(`the same scenario passes without ${name} [check]`, (t) => {
+  test(`the same scenario passes without ${name} [slow]`, (t) => {
     t.deepEqual(runReproduction(buildReproduction(bug, false), caughtBy.name, first).broken, []);
   });
 }

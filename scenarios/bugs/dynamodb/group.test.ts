@@ -34,7 +34,7 @@ for (const bug of groupBugCatalog) {
   const { catches = "" } = rows.get(name) ?? {};
   const first = catches.indexOf("1") + 1;
 
-  test(`${name} is caught by ${caughtBy.name}: ${statement} [check]`, (t) => {
+  test(`${name} is caught by ${caughtBy.name}: ${statement} [slow]`, (t) => {
     t.is(rows.get(name)?.caughtBy, caughtBy.name);
     const scenario = buildReproduction(bug, true);
     const seeds = new Set([
@@ -47,7 +47,7 @@ for (const bug of groupBugCatalog) {
     }
   });
 
-  test(`the same scenario passes without ${name} [check]`, (t) => {
+  test(`the same scenario passes without ${name} [slow]`, (t) => {
     t.deepEqual(runReproduction(buildReproduction(bug, false), caughtBy.name, first).broken, []);
   });
 }

@@ -65,7 +65,7 @@ test("eventually consistent reads split a partition in the plan and in the event
 });
 
 for (const seed of [5_008, 5_143, 9_193]) {
-  test(`the plan agrees on drawn case ${seed} without a caveat [check]`, (t) => {
+  test(`the plan agrees on drawn case ${seed} without a caveat [slow]`, (t) => {
     t.deepEqual(listDisagreements(seed), { texts: [], hasCaveat: false });
   });
 }

@@ -35,7 +35,7 @@ for (const system of systems) {
 
   if (system === "dynamodb") continue;
 
-  test(`every bug of ${system} is caught within 20 seeds, and no check fails without the bug [check]`, async (t) => {
+  test(`every bug of ${system} is caught within 20 seeds, and no check fails without the bug [slow]`, async (t) => {
     const [canary, ...others] = await catalogueOf(system);
     for (const bug of [canary, ...others]) {
       const caughtBy = bug.caughtBy.name;

@@ -170,7 +170,7 @@ for (const bug of [
   "stale-promise-counted",
   "reply-before-flush",
 ] as const) {
-  test(`${bug} is found in per-key Paxos [check]`, (t) => {
+  test(`${bug} is found in per-key Paxos [slow]`, (t) => {
     t.throws(() => fuzz(createPaxos(bug), { seeds: 400, shrinkBudget: 0 }), {
       instanceOf: CheckFailure,
     });

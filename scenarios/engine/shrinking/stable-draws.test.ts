@@ -199,7 +199,7 @@ test("a client that restarts does not send its earlier requests again", (t) => {
 });
 
 for (const [name, generator] of fuzzGenerators) {
-  test(`a pinned script of ${name} repeats every message of the original run [check]`, (t) => {
+  test(`a pinned script of ${name} repeats every message of the original run [slow]`, (t) => {
     const scenario = resolveScenario(fuzzScenario(name, generator), options);
     const [original, repeated] = [observe(scenario), observe(scenario, record(scenario))];
     const first = original.findIndex(({ text }, index) => text !== repeated[index]?.text);

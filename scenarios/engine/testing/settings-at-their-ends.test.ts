@@ -58,7 +58,7 @@ for (const world of worlds) {
     { name: "client.attempts", unit: "count" },
   ].flatMap(({ name, unit }) => (ends[unit] ?? []).map((value) => ({ name, value })));
 
-  test(`${system.name} (${world.name}) terminates with extreme settings [check]`, (t) => {
+  test(`${system.name} (${world.name}) terminates with extreme settings [slow]`, (t) => {
     t.true(tried.length > 10);
     fc.assert(
       fc.property(fc.constantFrom(...tried), ({ name, value }) => {

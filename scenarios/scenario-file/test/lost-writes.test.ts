@@ -61,7 +61,7 @@ for (const [name, file] of Object.entries({
   "a wiped Cassandra node": wipe("cassandra:ONE"),
   "a wiped Dynamo node": wipe("dynamo:R1W1"),
 })) {
-  test(`the outcome, the metric, the incidents and the check count the same loss for ${name} [check]`, async (t) => {
+  test(`the outcome, the metric, the incidents and the check count the same loss for ${name} [slow]`, async (t) => {
     const result = await run(`${file}\nexpect: { holds: ${survival} }`);
     const count = result.measures.lost!.value;
     t.like(findCheck(result), { verdict: "broken", count });

@@ -20,7 +20,7 @@ for (const [
   "queries with multi-Region strong consistency": { table: `${regions}, consistency: strong` },
   "queries after a router's crash": { fault: "{ at: 10s, crash: router-a-1, for: 200ms }" },
 })) {
-  test(`${title} fail until a new GSI is active [check]`, async (t) => {
+  test(`${title} fail until a new GSI is active [slow]`, async (t) => {
     const scenario = await parseScenario(`
 systems: [dynamodb]
 table: { wcu: 100, rcu: 3000, ${table} }

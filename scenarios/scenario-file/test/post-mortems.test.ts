@@ -164,7 +164,7 @@ async function listRegionsBySecond(text: string) {
 }
 
 for (const workload of ["", ", requests: transact-put", ", requests: put, batch: 2"]) {
-  test(`clients fail over after errors, and fail back${workload} [check]`, async (t) => {
+  test(`clients fail over after errors, and fail back${workload} [slow]`, async (t) => {
     const failover = "clientFailover: { afterFailures: 2, failBackAfter: 10s }";
     t.deepEqual(await listRegionsBySecond(globalTable(endpointOutage, failover, workload)), {
       failures: [],

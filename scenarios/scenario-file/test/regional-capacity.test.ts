@@ -23,7 +23,7 @@ for (const [name, table, more, writes] of [
   ["each Region throttles reads above its capacity", "rcu: 20, wcu: 10"],
   ["a write consumes capacity in every Region", "rcu: 60, wcu: 120", "", "100%"],
 ]) {
-  test(`${name} [check]`, async (t) => {
+  test(`${name} [slow]`, async (t) => {
     const { verdict, served } = await measureServed(table!, more, writes);
     t.is(verdict, "holds");
     t.true(served > 0.4 && served < 0.85, String(served));

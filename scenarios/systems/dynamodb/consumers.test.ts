@@ -44,7 +44,7 @@ const loads = [
 ] as const;
 
 for (const [rate, options, time, supply] of loads)
-  test(`a plan and a run agree with arithmetic: ${rate}/s, ${options}, ${time} ms [check]`, (t) => {
+  test(`a plan and a run agree with arithmetic: ${rate}/s, ${options}, ${time} ms [slow]`, (t) => {
     const changes = { consumerProcessingTime: `${time}ms` };
     const load = {
       rate: `${rate}/s`,

@@ -20,7 +20,7 @@ test("100 generated relational database runs pass [slow]", (t) => {
 });
 
 for (const bug of ["reads-take-no-locks", "writes-over-changes", "half-a-commit-is-replayed"]) {
-  test(`generated relational database runs find ${bug} [check]`, (t) => {
+  test(`generated relational database runs find ${bug} [slow]`, (t) => {
     t.like(findFirstFailure(drawRelationalRun, 40, { bug }), { verdict: "broken" });
   });
 }

@@ -106,7 +106,7 @@ const knownTooSlow = ["0.2 100 100", "0.3 20 100"];
 
 for (const [loss, rate, bytes, hasResponse, real] of measurements) {
   const kind = hasResponse ? "requests" : "one-way messages";
-  test(`latency against Linux: ${100 * loss}% loss, ${rate} ${kind} of ${bytes} bytes per second [check]`, (t) => {
+  test(`latency against Linux: ${100 * loss}% loss, ${rate} ${kind} of ${bytes} bytes per second [slow]`, (t) => {
     const latencies = seeds.flatMap(
       (seed) => run(seed, [lossUntil(loss, 30_000)], { rate, bytes, hasResponse }).latencies,
     );

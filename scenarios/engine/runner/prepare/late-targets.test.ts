@@ -40,7 +40,7 @@ const sources = {
 };
 
 for (const [name, createSource] of Object.entries(sources)) {
-  test(`roles give the same run with and without a probe, on ${name} [check]`, (t) => {
+  test(`roles give the same run with and without a probe, on ${name} [slow]`, (t) => {
     const source = createSource();
     t.false(needsProbe(source));
     const { recording, traces } = runScenario(source, options);

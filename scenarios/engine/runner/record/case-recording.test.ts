@@ -61,7 +61,7 @@ const cases: readonly (readonly [string, Scenario, number, index?: number])[] = 
 ];
 
 for (const [title, scenario, seed, index] of cases) {
-  test(`one replay records all pictures: ${title} [check]`, (t) => {
+  test(`one replay records all pictures: ${title} [slow]`, (t) => {
     const { simulations, windows, film } = record(scenario, seed, index);
     t.is(simulations, 2);
     t.true(windows.length > 0);

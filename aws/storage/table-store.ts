@@ -55,9 +55,11 @@ export const describeReadFailure = (folder: string, error: unknown): unknown =>
     ? new RangeError(`cannot read the tables in ${folder}: ${error.message}`)
     : error;
 
-/** `-dbPath` is an alias of `--keep`, so the folder may have been used by DynamoDB Local. */
+/** DynamoDB Local may have used the folder. Without `-sharedDb`, it writes ACCESSKEY_REGION.db. */
 function warnOfDynamoDbLocalFiles(folder: string, warn: (message: string) => void): void {
-  const names = readdirSync(folder).filter((name) => name.endsWith(".db"));
+  const names = readdirSync(folder).filter((name) =>
+    /^(shared-local-instance|.+_[\w-]+)\.db$/.test(name),
+  );
   if (names.length === 0) return;
   warn(`${names.join(", ")} was not loaded: Quorate cannot read DynamoDB Local's database files`);
 }

@@ -74,14 +74,21 @@ test("a copy of a table is skipped with a warning", async (t) => {
   t.deepEqual(await server.scan("orders"), [{ id: { S: "new" } }]);
 });
 
+test("a project's own .jsonl and .db files neither stop the server nor cause a warning", async (t) => {
+  const folder = createFolder(t);
+  writeFileSync(join(folder, "requests.jsonl"), '{"time":0,"key":"a"}\n');
+  for (const name of ["empty.jsonl", "app.db"]) writeFileSync(join(folder, name), "");
+  t.deepEqual((await importAndOpen(folder)).warnings, []);
+});
+
 const invalidFiles: readonly (readonly [string, string | Buffer, RegExp])[] = [
   ["no key", `${orders}\n{}`, /:2: expected an item with the key attribute id of type S/],
   ["null", `${orders}\n\nnull`, /:3: expected an item as a JSON object/],
   ["a cut line", `${orders}\n{"id":`, /:2: expected an item as a JSON object/],
   ["a plain value", `${orders}\n{"id":"a"}`, /:2: expected a value such as .* attribute id/],
   ["Latin-1", Buffer.from(`${orders}\n{"id":{"S":"é"}}`, "latin1"), /:2: expected text in UTF-8/],
-  ["no table", "{}", /:1: expected a table description/],
-  ["no content", "", /:1: expected a table description/],
+  ["no table name", '{"TableName":1}', /:1: expected a table description/],
+  ["a cut description", orders.slice(0, -1), /:1: expected a table description/],
   ["no key schema", '{"TableName":"orders"}', /:1: table orders: /],
 ];
 for (const [name, content, message] of invalidFiles) {

@@ -5,7 +5,7 @@
  */
 
 import { createHash } from "node:crypto";
-import { readdirSync, readFileSync, statSync } from "node:fs";
+import { closeSync, openSync, readdirSync, readFileSync, readSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { type Line, readLines } from "../../../aws/storage/read-lines.ts";
 import type { SavedState } from "../../../aws/storage/saved-state.ts";
@@ -36,11 +36,7 @@ export async function importTableFiles(
   warn: Warn = () => {},
 ): Promise<void> {
   try {
-    const names = readdirSync(folder).filter(
-      (name) =>
-        name.endsWith(extension) &&
-        statSync(join(folder, name), { throwIfNoEntry: false })?.isFile(),
-    );
+    const names = readdirSync(folder).filter((name) => isTableFile(join(folder, name)));
     if (names.length === 0) return;
     const store = openTableStore(folder, warn);
     const imported = await loadTables(folder, names.sort(), store.state, startTime, warn);
@@ -49,6 +45,19 @@ export async function importTableFiles(
     warn(`imported ${imported.join(", ")}; changes are now saved only in ${store.file.path}`);
   } catch (error) {
     throw describeReadFailure(folder, error);
+  }
+}
+
+/** The folder can be a project's own, with unrelated logs of any size. */
+function isTableFile(path: string): boolean {
+  if (!path.endsWith(extension) || !statSync(path, { throwIfNoEntry: false })?.isFile())
+    return false;
+  const file = openSync(path, "r");
+  try {
+    const start = Buffer.alloc(1 << 16);
+    return start.subarray(0, readSync(file, start)).includes('"TableName"');
+  } finally {
+    closeSync(file);
   }
 }
 

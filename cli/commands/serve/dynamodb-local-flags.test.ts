@@ -12,10 +12,16 @@ test("DynamoDB Local's flags are translated and imply --lenient and --calm", (t)
   t.is(translate("-inMemory --faults none"), "--lenient --calm --faults none");
 });
 
+test("tables are kept in the working directory, unless a flag says otherwise", (t) => {
+  t.is(translate("-sharedDb"), "--lenient --calm --keep .");
+  t.is(translate("-sharedDb -inMemory"), "--lenient --calm");
+  t.is(translate("-sharedDb --keep=data"), "--lenient --calm --keep=data");
+});
+
 test("a request for lag, faults or slow table changes is not overridden", (t) => {
-  t.is(translate("-sharedDb --lag=2s"), "--lenient --lag=2s");
-  t.is(translate("-port 1 --faults random"), "--lenient --port 1 --faults random");
-  t.is(translate("-port 1 -delayTransientStatuses"), "--lenient --port 1");
+  t.is(translate("-sharedDb --lag=2s"), "--lenient --keep . --lag=2s");
+  t.is(translate("-port 1 --faults random"), "--lenient --keep . --port 1 --faults random");
+  t.is(translate("-port 1 -delayTransientStatuses"), "--lenient --keep . --port 1");
   t.is(translate("--port 1 -h"), "--port 1 -h");
 });
 

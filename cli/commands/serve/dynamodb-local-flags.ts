@@ -3,7 +3,7 @@
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import { UsageError } from "../../process/usage-error.ts";
 
-/** The equivalent of each flag. An empty list means that `serve` behaves that way by default. */
+/** The equivalent of each flag. A flag with an empty list can only change what is implied. */
 const equivalents: Readonly<Record<string, readonly string[]>> = {
   "-port": ["--port"],
   "-dbPath": ["--keep"],
@@ -18,7 +18,7 @@ const equivalents: Readonly<Record<string, readonly string[]>> = {
 /**
  * Rewrites DynamoDB Local's flags as those of `serve`. Tests that were written for DynamoDB Local
  * expect no lag, throttling or waiting for tables, so any of its flags also implies `--calm`,
- * besides `--lenient`.
+ * besides `--lenient`. Like DynamoDB Local, it then saves its tables in the working directory.
  */
 export function translateDynamoDbLocalFlags(args: readonly string[]): readonly string[] {
   const localFlags = args.filter((word) => /^-[A-Za-z]{2}/.test(word));
@@ -45,6 +45,7 @@ export function translateDynamoDbLocalFlags(args: readonly string[]): readonly s
   return [
     "--lenient",
     ...(wantsRealism ? [] : ["--calm"]),
+    ...(hasFlag("-inMemory", "-dbPath", "--keep") ? [] : ["--keep", "."]),
     ...args.flatMap((word) => (localFlags.includes(word) ? equivalents[word]! : word)),
   ];
 }

@@ -120,6 +120,23 @@ test("--keep saves and reloads tables, and deleted tables stay deleted", async (
   await third.code;
 });
 
+test("with DynamoDB Local's flags, tables survive a restart unless -inMemory is given [slow]", async (t) => {
+  const { directory } = createTestCli(t);
+  const restart = async (table: string, ...flags: string[]) => {
+    writeFileSync(join(directory, "orders.json"), JSON.stringify({ ...orders, TableName: table }));
+    const { url, end, code } = await serveIn(t, directory, "-sharedDb", ...flags);
+    const { tables } = (await (await fetch(`${url}/_quorate`)).json()) as { tables: string[] };
+    end();
+    await code;
+    return tables.sort();
+  };
+  t.deepEqual(await restart("lost", "-inMemory"), ["lost"]);
+  t.deepEqual(readdirSync(directory), ["orders.json"]);
+  t.deepEqual(await restart("first"), ["first"]);
+  t.deepEqual(await restart("second"), ["first", "second"]);
+  t.deepEqual(await restart("alone", "-inMemory"), ["alone"]);
+});
+
 test("a second server cannot use the same --keep folder [slow]", async (t) => {
   const { io, end, code } = await serve(t, "--keep", "kept");
   const second = memoryIo({ directory: io.directory });

@@ -81,7 +81,7 @@ export const serveCommand: CommandFactory = (io, done) =>
       "after",
       [
         "\nAny Region and credentials are accepted. Use GET and POST under /_quorate to inspect and control\nthe clock and faults.",
-        "\nThe flags of DynamoDB Local (-port, -inMemory, -dbPath, -sharedDb) are accepted. They imply --lenient,\nand also --calm unless --lag, --faults or -delayTransientStatuses is given.",
+        "\nThe flags of DynamoDB Local (-port, -inMemory, -dbPath, -sharedDb) are accepted. They imply --lenient,\nand also --calm unless --lag, --faults or -delayTransientStatuses is given. Without -inMemory or\n-dbPath, they also imply --keep for the working directory.",
         "\nExamples:",
         "  $ npx quorate serve --lag 2s --faults random",
         "  $ aws dynamodb list-tables --endpoint-url http://localhost:8000",
@@ -140,7 +140,7 @@ async function lockKeptFolder(folder: string): Promise<Lock> {
     });
   if ("release" in lock) return lock;
   throw new UsageError(
-    `another server (process ${lock.pid} on ${lock.host}) is using ${folder}: stop it, or choose another folder for --keep`,
+    `another server (process ${lock.pid} on ${lock.host}) is using ${folder}: stop it, or choose another folder for --keep; with DynamoDB Local's flags, -inMemory needs no folder`,
   );
 }
 

@@ -76,7 +76,9 @@ export const mergeCommand: CommandFactory = (io, done) =>
       }
       const merged = migrateSweepResults(verbatim);
       const study = collectStudy(merged.head, merged.lines);
-      const summary = noteMissingRuns(summarizeSweep(merged.head, merged.lines, study), shards);
+      const { interrupted: _, ...uninterrupted } = merged.head;
+      const plan = shards.some(({ head }) => head.interrupted) ? merged.head : uninterrupted;
+      const summary = noteMissingRuns(summarizeSweep(plan, merged.lines, study), shards);
       const paint = createPaint(io.out, io, flags.color);
       if (flags.json) io.out.write(`${printableJson(summary, 2)}\n`);
       if (!flags.json && !flags.quiet) {
@@ -108,7 +110,7 @@ function writeMerged(io: Io, path: string, merged: SweepResults): void {
     );
 }
 
-/** The verdict and the exit code cover only the given runs, so the sentence says what is missing. */
+/** Like an interrupted sweep, results that lack a run can fail but cannot pass. */
 function noteMissingRuns(summary: Summary, shards: readonly NamedResults[]): Summary {
   const { runs, planned, sentence } = summary;
   if (runs >= planned) return summary;
@@ -122,7 +124,11 @@ function noteMissingRuns(summary: Summary, shards: readonly NamedResults[]): Sum
         ? `Shard ${names[0]} is missing`
         : `Shards ${names.slice(0, -1).join(", ")} and ${names.at(-1)} are missing`;
   const coverage = `this verdict covers only ${countText(runs)} of ${countText(planned)} planned runs`;
-  return { ...summary, sentence: `${sentence.replace(/\.$/, "")}. ${cause}, so ${coverage}.` };
+  return {
+    ...summary,
+    verdict: summary.verdict === "broken" ? "broken" : "unknown",
+    sentence: `${sentence.replace(/\.$/, "")}. ${cause}, so ${coverage}.`,
+  };
 }
 
 /** Returns names such as "2/4", or none if the files were not all sharded in the same way. */

@@ -48,8 +48,8 @@ export function mergeResults(shards: readonly NamedResults[]): SweepResults {
     }
   }
   const { shard: _, interrupted: __, ...plan } = first.head;
-  const isUnfinished =
-    known.size < countPlannedRuns(plan) && shards.some((each) => each.head.interrupted);
+  // The mark keeps the page and the list of stored results from showing a pass.
+  const isUnfinished = known.size < countPlannedRuns(plan);
   const head: ResultsHeader = { ...plan, ...(isUnfinished && { interrupted: true }) };
   const lines = [...known.values()].map(({ line }) => line);
   return { head, lines: sortByScenarioAndSeed(keepNewFeatures(sortInPlanOrder(lines))) };

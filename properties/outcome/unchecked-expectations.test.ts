@@ -77,11 +77,11 @@ testRule(
     [[temporary("p")], ' The limit "p" was met, but may not last: it bursts.'],
     [
       [temporary("p", 5e6), temporary("q", 9e6)],
-      ' The limits "p" and "q" were met, but cannot last: it bursts. A duration of 9s would break them.',
+      ' The limits "p" and "q" were met, but cannot last: it bursts. A duration of 9s would break them. If the load ends, write it as a finite job, such as rate: 30/s:20s.',
     ],
     [
       [temporary("p", 9e6, { scope: "A" }), temporary("p", 5e6, { scope: "B" })],
-      /cannot last for A \(and 1 more\): it bursts. A duration of 9s would break it.$/,
+      /cannot last for A \(and 1 more\): it bursts. A duration of 9s would break it\. If the load ends/,
     ],
     [
       [temporary("p", undefined, { scope: "A" }), temporary("p", 5e6, { scope: "B" })],

@@ -7,7 +7,7 @@ import { formatDuration } from "../../sim/parts/text/duration-text.ts";
 import { getCaseLabel } from "../results/lead.ts";
 import type { CaseResult } from "../results/run-result.ts";
 import type { SeedEvidence } from "../results/study-result.ts";
-import type { UncheckedExpectation } from "../results/verdict.ts";
+import type { UncheckedExpectation, Verdict } from "../results/verdict.ts";
 
 /** Returns sentences that each start with a space, to follow the text of a verdict. */
 export const describeUnchecked = (unchecked: readonly UncheckedExpectation[] = []): string =>
@@ -35,15 +35,30 @@ function describeTemporaryPasses(limits: readonly UncheckedExpectation[]): strin
     groupBy(examples, ({ ending }) => ending),
     ([ending, group]) => {
       const labels = joinWithAnd(group.map(({ label }) => `"${label}"`));
-      const duration = Math.max(...group.map((each) => each.duration)) as Duration;
+      const duration = Math.max(...group.map((each) => each.duration));
       const [subject, object] =
         group.length === 1 ? [`limit ${labels} was`, "it"] : [`limits ${labels} were`, "them"];
-      const advice =
-        duration && ` A duration of ${formatDuration(duration)} would break ${object}.`;
-      return ` The ${subject} met, but ${ending}${advice || ""}`;
+      return ` The ${subject} met, but ${ending}${duration ? ` ${advise(duration, object)}.` : ""}`;
     },
   ).join("");
 }
+
+const advise = (duration: number, object: string): string =>
+  `A duration of ${formatDuration(duration as Duration)} would break ${object}. If the load ends, write it as a finite job, such as rate: 30/s:20s`;
+
+/** The reason for the verdict "unknown" of a limit that cannot last. */
+export const explainTemporaryPass = ({ reason, steadyState }: UncheckedExpectation): string =>
+  `it was met, but cannot last: ${reason}. ${advise(steadyState!.duration!, "it")}`;
+
+/** In a single run, the result of a limit that cannot last already has the explanation. */
+export const omitUndecided = (
+  unchecked: readonly UncheckedExpectation[] = [],
+  results: readonly { readonly name: string; readonly verdict: Verdict }[],
+): readonly UncheckedExpectation[] =>
+  unchecked.filter(
+    ({ name, steadyState }) =>
+      !steadyState?.duration || !results.some((it) => it.name === name && it.verdict === "unknown"),
+  );
 
 function describeSkipped(unchecked: readonly UncheckedExpectation[]): string {
   const endings = Array.from(
@@ -79,11 +94,10 @@ export const listUncheckedByCase = (cases: readonly CaseResult[]): UncheckedExpe
 const omitScope = ({ scope: _, ...entry }: UncheckedExpectation): UncheckedExpectation => entry;
 
 export function describeUncheckedInRun(cases: readonly CaseResult[]): string {
-  const hasRun = (name: string) =>
-    cases.some(({ properties }) => properties.some((row) => row.name === name));
+  const rows = cases.flatMap(({ properties }) => properties);
   return describeUnchecked(
-    listUncheckedByCase(cases).map((each) =>
-      each.isOmitted || hasRun(each.name) ? each : omitScope(each),
+    omitUndecided(listUncheckedByCase(cases), rows).map((each) =>
+      each.isOmitted || rows.some(({ name }) => name === each.name) ? each : omitScope(each),
     ),
   );
 }

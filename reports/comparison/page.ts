@@ -1,7 +1,10 @@
 /** Renders a page that compares several databases under the same requests and faults. */
 
 import { comparedMetrics, getMetricLabel } from "../../properties/metrics/metric-labels.ts";
-import { describeUnchecked } from "../../properties/outcome/unchecked-expectations.ts";
+import {
+  describeUnchecked,
+  omitUndecided,
+} from "../../properties/outcome/unchecked-expectations.ts";
 import type { ComparedSystem, Comparison } from "../../properties/results/comparison-result.ts";
 import type { RecordedInputs } from "../../properties/results/run-inputs.ts";
 import { validateOptions } from "../../sim/parts/settings/options.ts";
@@ -61,7 +64,12 @@ function renderOpening(comparison: Comparison, { layout, table, verdict }: PageL
   // The rows and notes say which check decided a broken verdict.
   const details = [
     verdict === "unknown" && `Inconclusive: ${explainVerdict(systems, verdict)}`,
-    describeUnchecked(comparison.unchecked).trim(),
+    describeUnchecked(
+      omitUndecided(
+        comparison.unchecked,
+        systems.flatMap((each) => each.expectations ?? []),
+      ),
+    ).trim(),
   ];
   return renderSummary(
     { command: "compare", subject: `${scenario}, seed ${seed}`, question: question || scenario },

@@ -38,7 +38,8 @@ function listRows(run: RunResult, each: CaseResult): readonly ExpectationRow[] {
   const unchecked = each.evidence?.unchecked ?? [];
   const checked = listChecks(run, each).map((check): ExpectationRow => {
     const { steadyState } = unchecked.find((it) => it.name === check.name) ?? {};
-    const outlook = steadyState ? `, but ${steadyState.duration ? "cannot" : "may not"} last` : "";
+    const isMet = steadyState && check.verdict === "holds";
+    const outlook = isMet ? `, but ${steadyState.duration ? "cannot" : "may not"} last` : "";
     const row = createExpectationRow(check, each, getCheckLabel(check, run.lead), group);
     return { ...row, result: row.result + outlook, isGuarantee: !isOwn(check) };
   });
@@ -55,7 +56,7 @@ function listRows(run: RunResult, each: CaseResult): readonly ExpectationRow[] {
   return [...checked, ...skipped];
 }
 
-/** The `verdict:` line already says why an expectation was not checked or cannot last. */
+/** The `verdict:` line already says why an expectation was not checked or may not last. */
 export function listExpectationNotes(run: RunResult): readonly LabeledLine[] {
   if (!hasTable(run, false)) return [];
   const notes = run.cases.flatMap((each) =>

@@ -20,18 +20,17 @@ const { "slow function with single records": drained, ...others } = overloaded;
 test("no duration is promised for a backlog that the end of a run works off [slow]", async (t) => {
   t.regex((await run(drained)).checkSummary!, /met, but may not last: .* and sustains [\d.]+\.$/);
   const { metrics } = (await run({ ...drained, duration: "20s" })).cases[0]!;
-  t.is(metrics!.streamBacklog, 0);
+  t.is(metrics!.streamBacklogAtEnd, 0);
   // About 160 records take 80 s, of which the workload covers 20 s.
   t.true(metrics!.streamLagMax! > 50e6);
 });
 
 for (const [name, description] of Object.entries(others))
   test(`the printed duration breaks the limit: ${name}${name === "puts that follow throttled reads" ? "" : " [slow]"}`, async (t) => {
-    const { verdict, checkSummary = "", cases } = await run(description);
-    t.is(verdict, "holds");
-    const [, duration] =
-      /cannot last: .* A duration of (\S+) would break it/.exec(checkSummary) ?? [];
-    t.truthy(duration, checkSummary);
+    const { verdict, sentence, cases } = await run(description);
+    t.is(verdict, "unknown");
+    const [, duration] = /cannot last: .* A duration of (\S+) would break it/.exec(sentence) ?? [];
+    t.truthy(duration, sentence);
     const longer = await run({ ...description, duration });
     const failed = longer.cases[0]!.properties.filter((check) => check.verdict === "broken");
     t.deepEqual(

@@ -1,7 +1,10 @@
 /** The verdict of a comparison, and the sentence that explains it in the terminal and in JSON. */
 
 import { decideComparison } from "../../../properties/outcome/comparison-verdict.ts";
-import { describeUnchecked } from "../../../properties/outcome/unchecked-expectations.ts";
+import {
+  describeUnchecked,
+  omitUndecided,
+} from "../../../properties/outcome/unchecked-expectations.ts";
 import type {
   ComparedSystem,
   Comparison,
@@ -22,7 +25,9 @@ export function explainComparison(
   unchecked: Comparison["unchecked"],
 ): ExplainedVerdict {
   const verdict = decideComparison(systems);
-  return { verdict, sentence: explainVerdict(systems, verdict) + describeUnchecked(unchecked) };
+  const expectations = systems.flatMap((each) => each.expectations ?? []);
+  const gaps = describeUnchecked(omitUndecided(unchecked, expectations));
+  return { verdict, sentence: explainVerdict(systems, verdict) + gaps };
 }
 
 /** @param emptyReason why the seeds together tested nothing, although no check failed */

@@ -2,7 +2,13 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import fc from "fast-check";
-import { everyScenarioHolds } from "../../../scenarios/property-tests/every-scenario-holds.ts";
+import {
+  buildScenario,
+  everyScenarioHolds,
+  everySeedHolds,
+  simulate,
+  study,
+} from "../../../api/index.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 
 function withFile(t: ExecutionContext, file: object = {}) {
@@ -34,29 +40,26 @@ for (const line of [
   "compare a.yaml --seed 1",
   "compare a.yaml --seeds 2",
 ])
-  test(`${line} says that a met limit cannot last [slow]`, async (t) => {
+  test(`${line} is unknown if a met limit cannot last [slow]`, async (t) => {
     const { code, text, readPage } = await withFile(t, gate)(line);
-    t.is(code, 0, text);
+    t.is(code, 2, text);
     t.regex(
       text,
-      /verdict: holds.*"requests throttled at most 0" was met, but cannot last[^:]*: GSI by-day needs 30 WCU and sustains 10, so throttling starts after about 51 s\. A duration of 80s would/,
+      /verdict: unknown.* was met, but cannot last[^:]*: GSI by-day needs 30 WCU and sustains 10, so throttling starts after about 51 s\. A duration of 80s would break it\. If the load ends, write it as a finite job/,
     );
     t.notRegex(text, /dynamodb throttled requests/);
     t.true(readPage().includes("A duration of 80s would"));
   });
 
-test.serial("a property warns once, also if its draws have different limits [slow]", (t) => {
-  const { warn } = console;
-  const lines: string[] = [];
-  console.warn = (line) => lines.push(line);
-  t.teardown(() => Object.assign(console, { warn }));
-  const loads = fc.integer({ min: 15, max: 40 }).map((rate) => ({
-    ...gate,
-    workload: { ...gate.workload, rate },
-    expect: { metrics: { requestsThrottled: { max: rate } } },
-  }));
-  everyScenarioHolds(loads, { runs: 4 });
-  t.is(lines.join("\n").match(/cannot last: GSI by-day/g)?.length, 1);
+test("a limit that cannot last is unknown in the library, unless the load is a job [check]", async (t) => {
+  const scenario = buildScenario(gate);
+  t.is(simulate(scenario).verdict, "unknown");
+  t.is((await study(scenario, { seeds: 1 })).verdict, "unknown");
+  const message = /cannot last: GSI by-day .* A duration of 80s .* finite job/;
+  t.throws(() => everySeedHolds(scenario, { seeds: 1 }), { message });
+  t.throws(() => everyScenarioHolds(fc.constant(gate), { runs: 1 }), { message });
+  const job = buildScenario({ ...gate, workload: { ...gate.workload, rate: "30/s:2s" } });
+  t.is(simulate(job).verdict, "holds");
 });
 
 test("a topic states an overload that its run is too short to show [slow]", async (t) => {
@@ -123,10 +126,10 @@ test("a fault matrix states an overload, and also the fault that breaks a limit 
     withFile(t, { ...gate, workload: { ...gate.workload, rate: 14 }, duration: "8s", expect })(
       "run a.yaml --seed 1 --faults each --jobs 1",
     );
-  t.regex((await run(gate.expect)).text, /verdict: holds.* was met, but cannot last: GSI by-day/);
+  t.regex((await run(gate.expect)).text, /verdict: unknown.* was met, but cannot last: GSI by-day/);
   const { text } = await run({ metrics: { requestsServed: { min: "99%" } } });
   t.regex(text, /✖ Clients are affected even with no fault .* The worst single fault is the/);
-  t.notRegex(text, /was met/);
+  t.notRegex(text, /verdict:.*was met/);
 });
 
 test("the worst case of a study is its largest overload", async (t) => {

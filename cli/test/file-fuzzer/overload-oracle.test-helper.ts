@@ -4,7 +4,7 @@ import type { FileRun } from "./file-run.test-helper.ts";
 /** Longer runs would cost more than several new files. */
 const maxDuration = 60e6;
 
-/** On a table that is too small for the file's workload, a run of the printed duration fails its limit. */
+/** On a table that is too small, a limit that cannot last is unknown, and fails at the printed duration. */
 export async function* checkOverload({
   file: { table, workload, tenants, phases, client },
   rerun,
@@ -19,9 +19,10 @@ export async function* checkOverload({
     expect: { metrics: { requestsThrottled: { max: 150 } } },
   };
   const first = await rerun("run", file, "--json", "--no-shrink");
-  if (first.code !== 0) return;
+  if (first.code !== 0 && first.code !== 2) return;
   const { evidence } = (JSON.parse(first.out) as RunResult).cases[0]!;
   const { duration } = evidence?.unchecked?.[0]?.steadyState ?? {};
+  if (duration && first.code === 0) yield "exit code 0: with a limit that cannot last";
   if (duration === undefined || duration > maxDuration) return;
   const longer = { ...file, duration: `${duration / 1e6}s` };
   const { code, out, err } = await rerun("run", longer, "--no-shrink", "--quiet");

@@ -5,6 +5,7 @@ import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import { InputError } from "../../scenarios/inputs/parsing.ts";
 import { networkPartition } from "../../sim/faults/cut.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
+import { renameLimitedMetrics } from "./stored-names.ts";
 
 /** Returns a request with the same meaning, and without `state.link`. */
 export async function convertLabLink(
@@ -13,7 +14,7 @@ export async function convertLabLink(
 ): Promise<LabRequest> {
   const { link, ...given } = request.state;
   if (link === undefined) return request;
-  let state: LabState = given;
+  let state: LabState = { ...given, ...(given.file && { file: renameLimitedMetrics(given.file) }) };
   let { edits } = request;
   // Up to 0.3.0, links had no `v`, and every run started in the same way.
   if (link.v === undefined && link.seed !== undefined) {

@@ -8,11 +8,14 @@ import {
   hasOldNames,
   migrateCheckName,
   migrateScenarioName,
+  renameLimitedMetrics,
 } from "./stored-names.ts";
 
 interface StoredFile extends Versioned {
   readonly scenario: string;
   readonly table?: UserTable;
+  readonly changes?: Readonly<Record<string, string>>;
+  readonly inputs?: { readonly text?: string };
 }
 
 interface StoredRun extends StoredFile {
@@ -51,6 +54,12 @@ export function migrateShrunkFile<File extends StoredShrunkRun>(file: File): Fil
 const migrateSharedFields = <File extends StoredFile>(file: File): File => ({
   ...withReleaseCommit(file),
   scenario: migrateScenarioName(file, file.scenario),
+  changes: Object.fromEntries(
+    Object.entries(file.changes ?? {}).map((change) => change.map(renameLimitedMetrics)),
+  ),
+  ...(file.inputs?.text && {
+    inputs: { ...file.inputs, text: renameLimitedMetrics(file.inputs.text) },
+  }),
   ...(file.version === "0.1.0" && { hasStateFingerprint: true }),
   ...(file.table && isWrittenBefore(file, "0.4.0") && { table: restoreWarnings(file.table) }),
 });

@@ -3,6 +3,8 @@ import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { createTestCli } from "../commands.test-helper.ts";
 import { caseAliases } from "./case-aliases.ts";
+import { convertLabLink } from "./lab-links.ts";
+import { migrateRunFile } from "./run-files.ts";
 import { createCaseMigration, migrateCheckName, migrateScenarioName } from "./stored-names.ts";
 
 const scenarios = new URL("../../scenarios/catalog/", import.meta.url);
@@ -34,6 +36,20 @@ test("the metric and the other case of a relative limit are converted", (t) => {
     migrateCheckName("own.yaml", 'lost at most that of "writeOk"'),
     'lost at most that of "writeOk"',
   );
+});
+
+test("a limit on a name that is now rejected is converted in a run and in a link", async (t) => {
+  const limit = (name: string) => `expect: {metrics: {${name}: {max: 1}}}`;
+  const run = migrateRunFile({
+    ...{ version: "0.9.0", scenario: "own.yaml", cases: [] },
+    changes: { "expect.metrics.streamBacklog.max": "2" },
+    inputs: { text: limit("streamBacklog") },
+  });
+  t.is(run.inputs.text, limit("streamBacklogAtEnd"));
+  t.deepEqual(Object.keys(run.changes), ["expect.metrics.streamBacklogAtEnd.max"]);
+  const request = { state: { file: limit("streamBacklogAge"), link: { v: "2" } }, edits: [] };
+  const { state } = await convertLabLink(request as never, () => Promise.reject());
+  t.is(state.file, limit("streamBacklogAgeAtEnd"));
 });
 
 test("the cases of this version are not converted", (t) => {

@@ -4,6 +4,7 @@
  */
 
 import { toStandardCheck } from "../../properties/results/check-aliases.ts";
+import { misleadingNames, toStandardMetric } from "../../properties/results/metric-aliases.ts";
 import { resolveScenarioAlias } from "../../scenarios/catalog/aliases.ts";
 import { splitSystemSuffix } from "../catalog/system-suffix.ts";
 import { toStandardCase, toStandardQuotedCase } from "./case-names.ts";
@@ -23,6 +24,10 @@ export function migrateScenarioName(file: Versioned, name: string): string {
 /** The name of a relative limit ends with another case in quotes, which is not a check or a metric. */
 export const migrateCheckName = (scenario: string, name: string): string =>
   toStandardQuotedCase(scenario, name).replace(/^[^"]+/, toStandardCheck);
+
+/** A file may no longer put a limit on these names. Also converts a path to such a limit. */
+export const renameLimitedMetrics = (text: string): string =>
+  text.replace(new RegExp(`\\b(${misleadingNames.join("|")})\\b`, "g"), toStandardMetric);
 
 interface CaseOrigin extends Versioned {
   readonly scenario: string;

@@ -54,7 +54,7 @@ testRule(
   (name: string) => withNamedZeros({ requests, throttled: requests }, [name], table)[name],
   [
     ["splits", { value: 0, unit: "count" }],
-    ["streamBacklogAge", { value: 0, unit: "ms" }],
+    ["streamBacklogAgeAtEnd", { value: 0, unit: "ms" }],
     ["throttled", requests],
     ["lost", undefined],
     ["carts", undefined],

@@ -38,6 +38,7 @@ scanUnitsEach=rcuPerScan scansCanceled=queriesCanceled servingOverlap=splitBrain
 shardsAskedEach=shardsPerQuery singleToTransactWritesCancelled=singleToTransactWriteConflictRatio
 slackRestoredAfter=faultToleranceRestoredAfter staleShare=staleEventualReadShare
 streamApplied=streamRecordsApplied streamDiscarded=streamRecordsDiscarded
+streamBacklog=streamBacklogAtEnd streamBacklogAge=streamBacklogAgeAtEnd
 streamMisordered=streamRecordsOutOfOrder streamReadsRefused=streamReadsThrottled
 streamReplayed=streamRecordsAppliedTwice strongReadOk=strongReadAttemptsServed
 strongReadRefused=strongReadAttemptsRejected strongReadUnitsEach=rcuPerStrongRead
@@ -84,3 +85,6 @@ export const toStandardMetric = (names: string): string =>
 
 /** Returns the name itself if the metric was never renamed. */
 export const findOldName = createTranslator(metricAliases.map(([old, name]) => [name, old]));
+
+/** These suggest a value during the run, so a limit on them would not test what its author means. */
+export const misleadingNames: readonly string[] = ["streamBacklog", "streamBacklogAge"];

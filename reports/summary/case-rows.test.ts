@@ -64,8 +64,8 @@ test("the rows show the latency of queries and the stream records that were not 
     queryLatencyP99: ms(3),
     queryLatencyMax: ms(4),
     streamRecordsApplied: count(62),
-    streamBacklog: count(880),
-    streamBacklogAge: ms(16_400),
+    streamBacklogAtEnd: count(880),
+    streamBacklogAgeAtEnd: ms(16_400),
     streamRecordsDiscarded: count(10),
   };
   const rows = listRows({}, { measures });

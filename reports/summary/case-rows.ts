@@ -175,7 +175,7 @@ function listStreamProgress(metrics: Measures, { consumers }: CaseFacts): readon
   const processed =
     consumers?.reduce((sum, each) => sum + each.processed, 0) ??
     read("streamRecordsApplied") - twice;
-  const [waiting, discarded] = [read("streamBacklog"), read("streamRecordsDiscarded")];
+  const [waiting, discarded] = [read("streamBacklogAtEnd"), read("streamRecordsDiscarded")];
   const total = processed + waiting + discarded;
   const again = read("streamRecordsRedelivered");
   const reordered = (consumers ?? []).reduce((sum, it) => sum + (it.route ? it.outOfOrder : 0), 0);
@@ -185,8 +185,8 @@ function listStreamProgress(metrics: Measures, { consumers }: CaseFacts): readon
   const texts = [
     total > processed && `${countText(processed)} of ${countOf(total, "record")} processed`,
     waiting > 0 &&
-      metrics.streamBacklogAge &&
-      `${countText(waiting)} still waiting when the run ended, the oldest for ${measureText(metrics.streamBacklogAge)}`,
+      metrics.streamBacklogAgeAtEnd &&
+      `${countText(waiting)} still waiting when the run ended, the oldest for ${measureText(metrics.streamBacklogAgeAtEnd)}`,
     discarded > 0 && `${countText(discarded)} discarded at the retry limit or the maximum age`,
     again > 0 &&
       `${countOf(again, "repeated delivery", "repeated deliveries")}${isAssumed ? ", without effect if the function is idempotent (assumed)" : `, of which ${countText(twice)} took effect again`}`,

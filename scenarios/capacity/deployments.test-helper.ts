@@ -64,7 +64,7 @@ export const overloaded = {
     table: { wcu: 50, stream: true, function: "batch=1" },
     settings: { consumerProcessingTime: "500ms" },
     workload: { rate: "8/s", writes: "100%", keys: 100 },
-    expect: { metrics: { streamBacklog: { max: 500 } } },
+    expect: { metrics: { streamBacklogAtEnd: { max: 500 } } },
   },
   // One key produces 10 records/s. They are processed in sequence, at most 5 per second.
   "parallel function behind one key": {
@@ -176,6 +176,6 @@ export const healthy = {
     settings: { consumerProcessingTime: "1s" },
     workload: { rate: "1/s:50s,12/s:10s,repeat", writes: "100%", keys: 100 },
     duration: "1min",
-    expect: { metrics: { streamBacklog: { max: 200 } } },
+    expect: { metrics: { streamBacklogAtEnd: { max: 200 } } },
   },
 };

@@ -74,8 +74,8 @@ export function forecastMetric(
       Math.floor(sumBy(streams, (it) => getHarm(it, it.streamDiscarded))),
     // These are measured after the run has let the consumers catch up, which a stuck one cannot.
     ...(stuck.length > 0 && {
-      streamBacklogAge: () => getStreamAge(stuck),
-      streamBacklog: () => Math.floor(sumBy(stuck, (it) => getHarm(it, it.stream.backlog))),
+      streamBacklogAgeAtEnd: () => getStreamAge(stuck),
+      streamBacklogAtEnd: () => Math.floor(sumBy(stuck, (it) => getHarm(it, it.stream.backlog))),
     }),
   };
   return formulas[name as MetricName]?.();

@@ -101,7 +101,7 @@ test("a run waits for a slow function, so the stream lag covers every record", (
   const load = { writes: 1, keys: keys(1), rate: perSecond(100) };
   const changes = { consumerProcessingTime: "200ms" };
   const { metrics } = runTable(t, { stream, reader: { batch: 1 } }, load, { changes });
-  t.is(metrics.streamBacklog, undefined);
+  t.is(metrics.streamBacklogAtEnd, undefined);
   t.is(metrics.streamRecordsApplied, metrics.acknowledged);
   t.true(metrics.streamLagP99! > 15_000);
 });
@@ -110,11 +110,11 @@ test("records behind a failing one are waiting, or discarded without retries", (
   const load = { writes: 1, keys: keys(5) };
   const stuck = runTable(t, { stream, reader: { poison: "key-1" } }, load).metrics;
   const dropped = runTable(t, { stream, reader: { poison: "key-1", retries: 0 } }, load).metrics;
-  t.true(stuck.streamBacklog! > 0 && dropped.streamRecordsDiscarded! > 0);
-  t.true(stuck.streamBacklogAge! > 7_000);
-  t.deepEqual([stuck.streamRecordsDiscarded, dropped.streamBacklog], [undefined, undefined]);
+  t.true(stuck.streamBacklogAtEnd! > 0 && dropped.streamRecordsDiscarded! > 0);
+  t.true(stuck.streamBacklogAgeAtEnd! > 7_000);
+  t.deepEqual([stuck.streamRecordsDiscarded, dropped.streamBacklogAtEnd], [undefined, undefined]);
   t.is(
-    stuck.streamRecordsApplied! + stuck.streamBacklog!,
+    stuck.streamRecordsApplied! + stuck.streamBacklogAtEnd!,
     dropped.streamRecordsApplied! + dropped.streamRecordsDiscarded!,
   );
 });
@@ -122,7 +122,7 @@ test("records behind a failing one are waiting, or discarded without retries", (
 test("a batching window gathers more than one response", (t) => {
   const load = { writes: 1, keys: keys(1), itemBytes: 20_480, length: seconds(10) };
   const { metrics } = runTable(t, { stream, reader: { batch: 1_000, window: seconds(5) } }, load);
-  t.is(metrics.streamBacklog, undefined);
+  t.is(metrics.streamBacklogAtEnd, undefined);
   t.is(metrics.streamRecordsAppliedTwice, 0);
   t.true(metrics.streamLagP99! < 7_000, `${metrics.streamLagP99}`);
 });

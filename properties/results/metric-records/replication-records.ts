@@ -150,14 +150,14 @@ export const streams = {
       "The totals, archives and copies that differ from the table once all have caught up.",
   }),
   streamRecordsOutOfOrder: count("changes out of order", needs("stream"), harmful),
-  streamBacklog: count(
+  streamBacklogAtEnd: count(
     "changes unprocessed at the end",
     worsenedBy("stream-backlog"),
     needs("stream"),
     harmful,
     zeroIfAbsent,
   ),
-  streamBacklogAge: time(
+  streamBacklogAgeAtEnd: time(
     "age of oldest unprocessed change",
     worsenedBy("stream-backlog"),
     needs("stream"),

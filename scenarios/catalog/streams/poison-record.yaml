@@ -30,7 +30,7 @@ cases:
 answer:
   outcome:
     - case: unlimited retries
-      text: "{consumers-caught-up as the consumer caught up} with unlimited retries ({streamBacklog as change} waiting)"
+      text: "{consumers-caught-up as the consumer caught up} with unlimited retries ({streamBacklogAtEnd as change} waiting)"
     - case: retry limit, batch bisection
       text: with a retry limit and batch bisection, {consumers-caught-up as the consumer caught up}
   result:
@@ -42,10 +42,10 @@ answer:
     text: A shard is processed in order, so a failing batch blocks all later records. Bisection isolates the record that fails.
 headline: [unlimited retries, "retry limit, batch bisection"]
 picture: metrics
-metrics: [consumers-caught-up, streamRecordsApplied, streamRecordsDiscarded|streamBacklog]
+metrics: [consumers-caught-up, streamRecordsApplied, streamRecordsDiscarded|streamBacklogAtEnd]
 labels:
   consumers-caught-up: the consumer caught up
-  streamRecordsDiscarded|streamBacklog: changes set aside or waiting
+  streamRecordsDiscarded|streamBacklogAtEnd: changes set aside or waiting
 demonstration: true
 
 catalog:

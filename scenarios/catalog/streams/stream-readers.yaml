@@ -74,7 +74,7 @@ answer:
     - { case: [two readers, three readers], text: Two readers were never throttled. }
 headline: [three readers, no stream]
 picture: metrics
-metrics: [writeLatencyP50, writeLatencyP99, streamReadsThrottled, streamBacklog]
+metrics: [writeLatencyP50, writeLatencyP99, streamReadsThrottled, streamBacklogAtEnd]
 demonstration: true
 
 catalog:

@@ -20,7 +20,7 @@ import {
 } from "../../../properties/metrics/metric-labels.ts";
 import { findMeasure, hasMetric, toBaseUnit } from "../../../properties/metrics/metric-values.ts";
 import type { Measures } from "../../../properties/results/measure.ts";
-import { toStandardMetric } from "../../../properties/results/metric-aliases.ts";
+import { misleadingNames, toStandardMetric } from "../../../properties/results/metric-aliases.ts";
 import type { MetricRecord } from "../../../properties/results/metric-records/metric-record.ts";
 import type { TableFeature } from "../../../properties/results/metric-records/metric-scope.ts";
 import type { System } from "../../../sim/kernel/system.ts";
@@ -63,6 +63,11 @@ export function readMetricBounds(
   { earlierCases = [], tenants = [], ...file }: BoundsContext = {},
 ): FileExpectation & { readonly check: MetricCheck } {
   const key = toStandardMetric(entry.key);
+  if (misleadingNames.includes(entry.key.split(".").at(-1)!))
+    entry.fail(
+      `${entry.key} is measured after the consumers have had time to catch up: limit streamLagMax for a slow consumer, or ${key} for a stuck one`,
+      "key",
+    );
   const dot = key.lastIndexOf(".");
   const [region, name] = dot < 0 ? [undefined, key] : [key.slice(0, dot), key.slice(dot + 1)];
   const metric =

@@ -1,6 +1,6 @@
 /** The JSON Schema of `expect.metrics`. */
 
-import { findOldName } from "../../../properties/results/metric-aliases.ts";
+import { findOldName, misleadingNames } from "../../../properties/results/metric-aliases.ts";
 import type { MetricRecord } from "../../../properties/results/metric-records/metric-record.ts";
 import { boundedMetrics, describeMetric, errorCountPattern } from "../expect/metrics.ts";
 import { duration, mapping, reference, text } from "./schema-parts.ts";
@@ -58,7 +58,8 @@ const errorCount = new RegExp(errorCountPattern);
 function describeAliases(unit: string) {
   const aliases = Object.entries(boundedMetrics)
     .filter(([, record]) => record.unit === unit && !record.isPerRegion)
-    .flatMap(([name]) => (findOldName(name) === name ? [] : findOldName(name)));
+    .flatMap(([name]) => (findOldName(name) === name ? [] : findOldName(name)))
+    .filter((name) => !misleadingNames.includes(name));
   const schema = { description: "A deprecated name.", ...reference(`${unit}Bounds`) };
   return aliases.length === 0 ? [] : [[`^(${aliases.join("|")})$`, schema] as const];
 }

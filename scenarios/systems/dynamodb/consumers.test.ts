@@ -90,7 +90,7 @@ test("a run waits for the last discard, or leaves the count open", (t) => {
       expect: { metrics: { streamRecordsDiscarded: { max: 3 } } },
     });
   const { verdict, metrics, consumers } = runFailing(2);
-  t.deepEqual([verdict, metrics.streamBacklog], ["broken", 0]);
+  t.deepEqual([verdict, metrics.streamBacklogAtEnd], ["broken", 0]);
   t.true(consumers[0]!.discarded > 3);
   const { verdict: open, reason } = runFailing(1_000).find(/at most 3/);
   t.is(open, "unknown");

@@ -9,8 +9,8 @@ import { listStoredShards } from "../groups/stored-shards.ts";
 
 /**
  * Measures the end of the run, summed over consumers. A metric that would be 0 is omitted.
- * - `streamBacklog`: records that match a consumer's filter and lie beyond its checkpoint.
- * - `streamBacklogAge`: the ms since the oldest of them was committed.
+ * - `streamBacklogAtEnd`: records that match a consumer's filter and lie beyond its checkpoint.
+ * - `streamBacklogAgeAtEnd`: the ms since the oldest of them was committed.
  * - `streamRecordsDiscarded`: records that were set aside, because their retries ran out or they were too old.
  */
 export function measureStreamBacklog(
@@ -28,8 +28,8 @@ export function measureStreamBacklog(
   }
   return {
     ...(backlog > 0 && {
-      streamBacklog: { value: backlog, unit: "count" },
-      streamBacklogAge: { value: (world.now - oldest) / 1_000, unit: "ms" },
+      streamBacklogAtEnd: { value: backlog, unit: "count" },
+      streamBacklogAgeAtEnd: { value: (world.now - oldest) / 1_000, unit: "ms" },
     }),
     ...(discarded > 0 && { streamRecordsDiscarded: { value: discarded, unit: "count" } }),
   };

@@ -157,14 +157,20 @@ export function recordStreams(permanent?: PermanentFaults): StreamRecorder {
         ...lags.measure("streamLag"),
         ...backlog,
         ...(lags.wasHealed && {
-          streamBacklog: leaveOpenIf(true, backlog.streamBacklog ?? { value: 0, unit: "count" }),
-          streamBacklogAge: leaveOpenIf(true, backlog.streamBacklogAge ?? { value: 0, unit: "ms" }),
+          streamBacklogAtEnd: leaveOpenIf(
+            true,
+            backlog.streamBacklogAtEnd ?? { value: 0, unit: "count" },
+          ),
+          streamBacklogAgeAtEnd: leaveOpenIf(
+            true,
+            backlog.streamBacklogAgeAtEnd ?? { value: 0, unit: "ms" },
+          ),
         }),
       };
-      const wrong = backlog.streamBacklog ? undefined : countWrongConsumers(world);
+      const wrong = backlog.streamBacklogAtEnd ? undefined : countWrongConsumers(world);
       if (wrong !== undefined) all.streamConsumersWrong = { value: wrong, unit: "count" };
       const behind = listConsumers(world).filter(
-        (each) => backlog.streamBacklog && listUnprocessedRecords(world, each).length > 0,
+        (each) => backlog.streamBacklogAtEnd && listUnprocessedRecords(world, each).length > 0,
       );
       for (const name of behind.flatMap(listOpenCounts))
         all[name] = leaveOpenIf(true, all[name] ?? { value: 0, unit: "count" });

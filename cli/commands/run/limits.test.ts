@@ -10,8 +10,15 @@ async function run(t: ExecutionContext, lines: readonly string[], ...flags: read
   const { directory, type } = createTestCli(t);
   writeFileSync(join(directory, "a.yaml"), lines.join("\n"));
   const seed = flags.some((flag) => flag.startsWith("--seeds")) ? [] : ["--seed=1"];
-  const { code, out } = await type("run", "a.yaml", "--no-report", "--jobs=1", ...seed, ...flags);
-  return { code, text: out.replace(/\s+/g, " ") };
+  const { code, out, err } = await type(
+    "run",
+    "a.yaml",
+    "--no-report",
+    "--jobs=1",
+    ...seed,
+    ...flags,
+  );
+  return { code, text: out.replace(/\s+/g, " "), err };
 }
 
 test("an outage that never ends meets no limit [slow]", async (t) => {
@@ -177,7 +184,7 @@ test("a lag that only the final healing ended has no upper bound [slow]", async 
 });
 
 test("a backlog that only the final healing drained has no upper bound [slow]", async (t) => {
-  for (const bound of ["streamBacklogAge: {max: 1s}", "indexBacklogAtEnd: {max: 0}"]) {
+  for (const bound of ["streamBacklogAgeAtEnd: {max: 1s}", "indexBacklogAtEnd: {max: 0}"]) {
     const file = [
       "systems: dynamodb",
       "table: {stream: new-image, indexes: [{partitionKey: state}]}",
@@ -241,3 +248,18 @@ test("--metrics gives the deadline of availability", async (t) => {
   const { text } = await run(t, ["systems: dynamodb", "duration: 1s"], "--metrics=availability");
   t.regex(text, /availability 100 % served within 1 s/);
 });
+
+for (const name of ["streamBacklog", "streamBacklogAge"])
+  test(`a limit on ${name} is rejected, because it would not notice a slow consumer`, async (t) => {
+    const limit = `expect: {metrics: {${name}: {max: 0}}}`;
+    const { code, err } = await run(t, ["systems: dynamodb", "table: {stream: true}", limit]);
+    t.is(code, 254);
+    t.regex(err, new RegExp(`limit streamLagMax for a slow consumer, or ${name}AtEnd`));
+  });
+
+for (const flags of [[], ["--json"], ["--faults=each"], ["gsi-lag"]])
+  test(`a misspelled --metrics is a usage error with [${flags}]`, async (t) => {
+    const { code, err } = await run(t, ["systems: dynamodb"], "--metrics=failover", ...flags);
+    t.is(code, 254);
+    t.regex(err, /unknown metric "failover" in --metrics: did you mean failovers\?/);
+  });

@@ -5,7 +5,7 @@ import {
   describeBillPrices,
 } from "../../../properties/capacity/bill-text.ts";
 import { valueText } from "../../../properties/metrics/measure-text.ts";
-import { findMetricRecord, getMetricLabel } from "../../../properties/metrics/metric-labels.ts";
+import { getMetricLabel } from "../../../properties/metrics/metric-labels.ts";
 import {
   describeOutcome,
   nameCapacityAnswer,
@@ -16,7 +16,6 @@ import { hasTargets } from "../../../properties/results/capacity-result.ts";
 import { createNameResolver } from "../../../properties/results/check-aliases.ts";
 import { applyDisplayNames } from "../../../properties/results/display-names.ts";
 import { getCaseLabel } from "../../../properties/results/lead.ts";
-import { metricRecords } from "../../../properties/results/metric-records/metric-records.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
 import { noPicture, renderOverviewPicture } from "../../../reports/overview/picture.ts";
 import { listInjectedBugs } from "../../../reports/panels/announcements.ts";
@@ -25,7 +24,6 @@ import { createRunLayout } from "../../../reports/summary/run-layout.ts";
 import { probePlacements } from "../../../scenarios/engine/placement.ts";
 import { listAnswerCases } from "../../../scenarios/engine/runner/evaluate/answer.ts";
 import { listUnknownLeadNames } from "../../../scenarios/engine/runner/evaluate/lead.ts";
-import { findNearestName } from "../../../sim/parts/text/nearest.ts";
 import {
   bytesText,
   countText,
@@ -34,6 +32,7 @@ import {
 } from "../../../sim/parts/text/number-text.ts";
 import { isFile } from "../../catalog/user-scenario/path.ts";
 import { scratchFile } from "../../files/scratch-file.ts";
+import { rejectUnknownMetrics } from "../../options/metric-names.ts";
 import { hasCapacityAnswer, isAboutTable, planCases } from "../../options/workload/file-plan.ts";
 import { describeSkippedLines, renderLogSummary } from "../../options/workload/workload-lines.ts";
 import { getLogParseStats } from "../../options/workload-input.ts";
@@ -97,6 +96,8 @@ export async function runOnce(io: Io, request: RunRequest, part?: OverviewPart) 
   const started = io.now().getTime();
   const { output, isDeterministic } = await runRequest(io, request, part);
   const milliseconds = io.now().getTime() - started;
+  if (part === undefined)
+    rejectUnknownMetrics(flags.metrics, listMetricNames([output.recording.result]));
   // A demonstration may name the metrics of cases and checks that a flag has removed.
   if (!request.scenario.isDemonstration) {
     for (const text of listUnknownLeadNames(output.recording.result, scenario.answer))
@@ -316,6 +317,9 @@ function renderSummary(
   return `${isDetail ? `${answer}\n` : ""}${fields}${controls}${report}${outcome}${verdict}replay: ${printable(result.replay)}\n`;
 }
 
+export const listMetricNames = (results: readonly RunResult[]): readonly string[] =>
+  results.flatMap(({ cases }) => cases.flatMap(({ measures }) => Object.keys(measures)));
+
 /**
  * Formats the metrics requested with `--metrics`. With several cases, each case that has the metric
  * gets its own line.
@@ -327,12 +331,7 @@ export function formatRequestedMetrics(
   const { cases } = result;
   return names.map(createNameResolver(cases)).flatMap((name) => {
     const matchingCases = cases.filter((each) => Object.hasOwn(each.measures, name));
-    if (matchingCases.length === 0) {
-      const known = cases.flatMap((each) => Object.keys(each.measures));
-      if (findMetricRecord(name)) return [[name, "not measured in this run"]];
-      const nearestName = findNearestName(name, [...known, ...metricRecords.keys()]);
-      return [[name, `no such metric${nearestName ? `; did you mean ${nearestName}?` : ""}`]];
-    }
+    if (matchingCases.length === 0) return [[name, "not measured in this run"]];
     // The name of such a share does not tell it from the requests served.
     const hasDeadline = /availability/i.test(name);
     return matchingCases.map((each, index): readonly [string, string] => [

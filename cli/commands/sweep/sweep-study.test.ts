@@ -259,8 +259,8 @@ expect: {holds: linearizable}`;
 test("run --seeds stores a study unless --no-report is given, and keeps a foreign runs.csv [slow]", async (t) => {
   const { type, directory } = createTestCli(t);
   const run = (...flags: string[]) => type("run", "all-well", "--seeds", "1..1", ...flags);
-  const { err } = await run("--no-report", "--metrics", "writeLatencyP9");
-  t.regex(err, /no run measured writeLatencyP9: did you mean/);
+  const { err } = await run("--no-report", "--metrics", "streamLagMax");
+  t.regex(err, /no run measured streamLagMax/);
   t.deepEqual(readdirSync(directory), []);
   await run("--out", "out");
   t.is((await run("--out", "out")).err, "");

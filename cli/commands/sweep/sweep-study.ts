@@ -4,7 +4,7 @@ import type { FaultMatrix } from "../../../properties/fault-matrix/matrix-types.
 import { resolveName } from "../../../properties/results/check-aliases.ts";
 import type { FormatReplay, Study } from "../../../properties/results/study-result.ts";
 import { StudyCollector } from "../../../properties/study/collector.ts";
-import { findNearestName } from "../../../sim/parts/text/nearest.ts";
+import { rejectUnknownMetrics } from "../../options/metric-names.ts";
 import type { Io } from "../../terminal/io.ts";
 import type { TextLayout } from "../../terminal/layout.ts";
 import { printable } from "../../terminal/printable.ts";
@@ -64,11 +64,9 @@ export function createSweepLayout(
 /** Returns the names in `--metrics` as the study has them, and warns about those that it lacks. */
 export function resolveMetrics(io: Io, study?: Study, given?: readonly string[]) {
   const known = study?.points.flatMap(({ metrics }) => Object.keys(metrics)) ?? [];
+  if (known.length > 0) rejectUnknownMetrics(given, known);
   const names = given?.map((name) => resolveName(name, known));
-  for (const name of names?.filter((each) => !known.includes(each)) ?? []) {
-    const nearest = findNearestName(name, known);
-    const hint = nearest === undefined ? "" : `: did you mean ${nearest}?`;
-    io.err.write(`quorate: warning: no run measured ${printable(name + hint)}\n`);
-  }
+  for (const name of names?.filter((each) => !known.includes(each)) ?? [])
+    io.err.write(`quorate: warning: no run measured ${printable(name)}\n`);
   return names;
 }

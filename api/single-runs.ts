@@ -8,11 +8,13 @@ import {
 } from "../scenarios/comparison/compare.ts";
 import { type RunOptions, type RunOutput, runWithObservers } from "../scenarios/engine/run.ts";
 import { acceptScenario, type Scenario } from "../scenarios/engine/scenario.ts";
-import { warnOfSingleRun } from "../scenarios/engine/testing/unused-input.ts";
+import { rejectFileVariation, warnOfSingleRun } from "../scenarios/engine/testing/unused-input.ts";
 
 /** @throws RangeError with a user-facing message if a setting does not exist */
 export function runScenario(scenario: Scenario, options: RunOptions): RunOutput {
-  const output = runWithObservers(acceptScenario(scenario), options, () => []);
+  const accepted = acceptScenario(scenario);
+  rejectFileVariation("runScenario", accepted, options.settings ?? {});
+  const output = runWithObservers(accepted, options, () => []);
   warnOfSingleRun(scenario, options, output.recording.result);
   return output;
 }
@@ -27,7 +29,9 @@ export function compare(
   contenders: readonly Contender[],
   options: CompareOptions,
 ): Comparison {
-  const comparison = compareSystems(acceptScenario(input), contenders, options);
+  const accepted = acceptScenario(input);
+  rejectFileVariation("compare", accepted);
+  const comparison = compareSystems(accepted, contenders, options);
   warnOfSingleRun(input, options);
   return comparison;
 }

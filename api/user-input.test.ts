@@ -92,14 +92,21 @@ for (const [name, run] of Object.entries(entryPoints)) {
   });
 
   if (name === "everySeedHolds" || name === "study") continue;
-  test(`${name} says that it does not run a file's vary`, (t) => {
+  test(`${name} rejects a file's vary`, (t) => {
     const built = build({ systems: "dynamodb-partition", vary: { writeQuorum: [2, 3] } });
-    t.regex(
-      listWarnings(() => run(built)),
-      /vary \(writeQuorum\) was not run/,
-    );
+    t.throws(() => run(built), { message: new RegExp(`${name} does not run vary .writeQuorum.`) });
   });
 }
+
+test("settings fix a file's vary, and the vary of a study adds to it", async (t) => {
+  const built = build({ systems: "dynamodb-partition", vary: { writeQuorum: [2, 3] } });
+  t.is(q.simulate(built, { settings: { writeQuorum: "3" } }).verdict, "holds");
+  const { points } = await q.study(built, { seeds: 1, vary: { leaderLease: ["3s"] } });
+  t.deepEqual(
+    points.map(({ values }) => values.writeQuorum),
+    ["2", "3"],
+  );
+});
 
 test("a change of both the scenario and its cases is accepted", (t) => {
   const cases = leaderElection.cases.map((each) => ({ ...each, faults: [] }));
@@ -167,7 +174,7 @@ test("everySeedHolds runs a file's vary and seeds [check]", async (t) => {
     t.throws(() => run({ "workload.rate": "150" }), { instanceOf: q.CheckFailure });
     t.is(run({ "workload.rate": "15" }).length, 1);
     const copy = () => q.everySeedHolds({ ...scenario }, { seeds: 1 });
-    t.regex(listWarnings(copy), /vary \(workload\.rate\) was not run: a path works only/);
+    t.throws(copy, { message: /does not run vary \(workload\.rate\): a path works only/ });
   }
   const results = q.everySeedHolds(build({ seeds: "4..5", vary: { writeQuorum: [2, 3] } }));
   t.deepEqual(

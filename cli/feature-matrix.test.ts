@@ -44,7 +44,6 @@ const onlyDynamoDb = /a plan models only dynamodb/;
 const needsRun = /--workload/;
 
 const features: Record<string, Feature> = {
-  vary: { keys: { vary: { "workload.rate": ["10/s", "20/s"] } } },
   "several systems": { keys: { systems: ["dynamodb-partition", "dynamodb"] } },
   cases: { keys: { cases: [{ name: "sale", workload: { rate: "20/s" } }, { name: "today" }] } },
   phases: { keys: { phases: { quiet: { until: "2s" }, busy: { rate: "20/s" } } } },
@@ -139,9 +138,8 @@ for (const [name, { shared, keys, flags, refusals = {} }] of Object.entries(feat
     }
 
     // The entry points that repeat the run must have its events and its capacity answer.
-    const single = name === "vary" ? "--set workload.rate=10/s" : flags;
     const result = JSON.parse(
-      (await file.run("run f.yaml --seed 1 --no-shrink --json --out run", single)).out,
+      (await file.run("run f.yaml --seed 1 --no-shrink --json --out run")).out,
     );
     t.is(result.capacity?.isYes, name === "join" ? undefined : false);
     const repeated = {
@@ -166,7 +164,17 @@ for (const [name, { shared, keys, flags, refusals = {} }] of Object.entries(feat
     t.is(simulated.fingerprint, result.fingerprint);
     t.is(simulated.capacity?.isYes, result.capacity?.isYes);
     const { outcome, points } = await study(scenario, { seeds: 1 });
-    t.is(points.length, result.cases.length * (name === "vary" ? 2 : 1));
+    t.is(points.length, result.cases.length);
     t.is(/cannot sustain|cannot last/.test(outcome.label), name !== "join", outcome.label);
   });
 }
+
+test.serial("every command runs a file's vary or rejects it [slow]", async (t) => {
+  const vary = { "workload.rate": ["11/s", "12/s"] };
+  const outputs = await runCommands(prepare(t, { ...base, vary }));
+  for (const [command, { code, text }] of Object.entries(outputs)) {
+    const runsVary = /^(run|sweep)/.test(command);
+    t.is(code === 254, !runsVary, command);
+    t.regex(text, runsVary ? /12\/s/ : /does not run vary/, command);
+  }
+});

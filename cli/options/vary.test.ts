@@ -130,7 +130,6 @@ test("a run with paths equals that of the edited file, including its capacity an
   const compare = async (line: string) =>
     JSON.parse((await type(`compare ${line} --seed 1 --json --no-report --jobs 1`)).out).systems;
   t.deepEqual(await compare("a.yaml --set table.indexes.0.wcu=2"), await compare("b.yaml"));
-  t.regex((await type("plan a.yaml --no-report")).out, /Unknown.*other values of table/);
 });
 
 test("a baseline keeps table changes and the duration, and skips expectations about faults [slow]", async (t) => {
@@ -159,8 +158,15 @@ test("one run of a point can be stored, traced, animated and shrunk [slow]", asy
   }
   t.is((await type(`shrink ${point} --bug ack-before-quorum --out small.json`)).code, 1);
   t.regex((await type("replay small.json")).out, /fails again, with the same events/);
-  t.regex((await type("trace a.yaml --until 1s")).err, /does not use vary/);
 });
+
+for (const command of ["compare", "fuzz", "plan", "advise", "explore", "trace", "film", "shrink"])
+  test(`${command} rejects a vary that --set does not fix`, async (t) => {
+    const { type } = withFiles(t, `${crash}vary: { leaderLease: [6s, 8s], duration: [4s, 5s] }`);
+    const { code, err } = await type(`${command} a.yaml --set leaderLease=6s`);
+    t.is(code, 254);
+    t.regex(err, /does not run vary \(duration\): choose a value, as in --set duration=4s/);
+  });
 
 test("a varied table is a flag for a scenario in code, and a path for a named file", (t) => {
   const vary = (name: string) =>

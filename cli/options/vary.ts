@@ -4,11 +4,15 @@ import { statSync } from "node:fs";
 import { resolve } from "node:path";
 import { type Command, Option } from "commander";
 import type { Variant, Variation } from "../../properties/results/study-result.ts";
-import { resolveVariation } from "../../scenarios/engine/overrides/setting-names.ts";
+import {
+  resolveSettingNames,
+  resolveVariation,
+} from "../../scenarios/engine/overrides/setting-names.ts";
 import {
   formatValues,
   getFileVariation,
   listVariants,
+  rejectVariation,
   validateValues,
 } from "../../scenarios/engine/overrides/variants.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
@@ -18,6 +22,7 @@ import {
   toFlagName,
 } from "../../scenarios/inputs/workload/workload-flag-parser.ts";
 import { validatePoint } from "../../scenarios/study/validate-point.ts";
+import { shellQuote } from "../../sim/parts/text/shell-quote.ts";
 import { findScenario } from "../catalog/catalog.ts";
 import { splitSystemSuffix } from "../catalog/system-suffix.ts";
 import { filePath, isCodeFile, isDataFile } from "../catalog/user-scenario/path.ts";
@@ -27,7 +32,7 @@ import type { Io } from "../terminal/io.ts";
 import { type FaultFlags, noFaults } from "./fault-flags.ts";
 import { getLoadOptions, type ParameterFlag } from "./parameter-flag.ts";
 import { applyScenarioOptions } from "./scenario-options.ts";
-import { type Changes, collect, previewCases, readChanges } from "./settings.ts";
+import { type Changes, collect, parseChanges, previewCases, readChanges } from "./settings.ts";
 import { validateRun } from "./validate-run.ts";
 
 export interface VaryFlags {
@@ -51,6 +56,22 @@ export const isStudy = (scenario: Scenario, { vary, baseline, set }: VaryFlags):
   (vary ??
     baseline ??
     Object.keys(getFileVariation(scenario.file, readChanges(set, scenario)))[0]) !== undefined;
+
+/** For a command that runs one configuration, so that `--set` must fix every name of `vary`. */
+export function rejectVary(
+  command: string,
+  scenario: Scenario,
+  { set }: Pick<VaryFlags, "set">,
+): void {
+  withRangeErrorsAsUsage(() =>
+    rejectVariation(
+      scenario.file,
+      resolveSettingNames(parseChanges(set), scenario),
+      command,
+      (name, value) => `choose a value, as in --set ${shellQuote(`${name}=${value}`)}, or use run`,
+    ),
+  );
+}
 
 /** A file with `survives` implies `--faults each`. */
 export async function isFaultMatrix(
@@ -102,7 +123,7 @@ export async function loadVariant(
 ): Promise<{ readonly scenario: Scenario; readonly changes: Changes }> {
   const options = applyVariant(name, sharedOptions, variant);
   const { changes, fileTables } = options;
-  const source = await findScenario(io, name, { changes, fileTables, usesVary: true });
+  const source = await findScenario(io, name, { changes, fileTables });
   return { scenario: applyScenarioOptions(source, options), changes };
 }
 
@@ -123,7 +144,7 @@ export async function readVariation(
   const scenarios: Scenario[] = [];
   const { changes, fileTables } = options;
   for (const name of names)
-    scenarios.push(await findScenario(quiet, name, { changes, fileTables, usesVary: true }));
+    scenarios.push(await findScenario(quiet, name, { changes, fileTables }));
   const given = readVaryFlags(flags.vary, ...scenarios);
   const variations = scenarios.map(({ file }) => ({
     ...getFileVariation(file, changes),

@@ -47,11 +47,7 @@ export function summarizeDraw(sample: PassedSample, value: unknown, hasPage: boo
   return {
     outcome: toDrawOutcome(sample),
     events: result.events,
-    unused: new UnusedInput()
-      .addScenario(scenario)
-      .addVariation(scenario)
-      .addSeeds(scenario)
-      .list(),
+    unused: new UnusedInput().addScenario(scenario).addSeeds(scenario).list(),
     cases: result.cases.map(({ name, identicalTo }) => ({
       name,
       ...(identicalTo && { identicalTo }),

@@ -7,7 +7,7 @@ import { acceptScenario } from "../engine/scenario.ts";
 import { CheckFailure } from "../engine/testing/check-failure.ts";
 import { checkSeed, type SeedOptions, seedKeys } from "../engine/testing/every-seed-holds.ts";
 import { SeedSearch } from "../engine/testing/seed-search.ts";
-import { collectSettings } from "../engine/testing/simulate.ts";
+import { rejectFileVariation } from "../engine/testing/unused-input.ts";
 import { fuzzGenerators } from "../systems/registry/fuzz-generators.ts";
 
 export interface FuzzOptions extends Omit<SeedOptions, "page" | "title"> {
@@ -33,8 +33,10 @@ export function fuzz(target: string | CustomTarget, options: FuzzOptions = {}): 
         customGenerator("cases" in target ? acceptScenario(target) : target),
       );
   const search = new SeedSearch(scenario, seeds);
-  if (!isNamed && "cases" in target)
-    search.unused.addScenario(target).addVariation(target, collectSettings(scenario, options));
+  if (!isNamed && "cases" in target) {
+    rejectFileVariation("fuzz", target, options.settings ?? {});
+    search.unused.addScenario(target);
+  }
   const runs = search.run((seed) => {
     const replay = `fuzz(${isNamed ? `"${target}"` : "target"}, ${JSON.stringify({ ...options, seeds: [seed] })})`;
     try {

@@ -4,6 +4,7 @@ import type { Property } from "../../properties/contracts/property.ts";
 import { acceptScenario, holds, type Scenario } from "../engine/scenario.ts";
 import { type FailedCheck, findFailedCheck } from "../engine/testing/check-failure.ts";
 import { formatAsFile } from "../engine/testing/printed-file.ts";
+import { rejectFileVariation } from "../engine/testing/unused-input.ts";
 import { asObject, asObjectArray, InputError, isObject } from "../inputs/parsing.ts";
 import {
   buildDescription,
@@ -45,6 +46,7 @@ export function runSample(
   let isValid = false;
   try {
     const scenario = isScenario(value) ? value : completeDescription(value);
+    rejectFileVariation("everyScenarioHolds", scenario);
     isValid = true;
     const source = isScenario(value)
       ? descriptionSources.get(value)

@@ -29,7 +29,7 @@ import { validatePoint } from "./validate-point.ts";
 export interface StudyOptions extends Omit<SimulateOptions, "seed"> {
   /**
    * The values to try for each setting, or for each path in a scenario from `parseScenario` or
-   * `buildScenario`, such as { "faults.0.for": ["5s", "20s"] }. Defaults to the file's `vary`.
+   * `buildScenario`, such as { "faults.0.for": ["5s", "20s"] }. It adds to the file's `vary`.
    */
   readonly vary?: Readonly<Record<string, readonly (string | number | boolean | object)[]>>;
   /** The number of seeds, or a list of seeds. Defaults to the file's `seeds`, or else 20. */
@@ -74,12 +74,10 @@ export async function runStudy(
   if (typeof seeds !== "number" && !(Array.isArray(seeds) && new Set(seeds).size === seeds.length))
     throw new RangeError("invalid seeds for study(): expected a count or a list of distinct seeds");
   const search = new SeedSearch(scenario, seeds);
-  const vary = resolveVariation(
-    toVariation(
-      options.vary ?? getFileVariation(scenario.file, collectSettings(scenario, options)),
-    ),
-    scenario,
-  );
+  const vary = {
+    ...getFileVariation(scenario.file, collectSettings(scenario, options)),
+    ...resolveVariation(toVariation(options.vary ?? {}), scenario),
+  };
   validateValues(vary);
   const points = [];
   for (const variant of listVariants(vary, options.baseline))

@@ -2,11 +2,7 @@
 
 import { existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import {
-  getFileVariation,
-  isPath,
-  selectPaths,
-} from "../../../scenarios/engine/overrides/variants.ts";
+import { isPath, selectPaths } from "../../../scenarios/engine/overrides/variants.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { InputError } from "../../../scenarios/inputs/parsing.ts";
 import type { TableReader } from "../../../scenarios/scenario-file/deployment/table.ts";
@@ -30,8 +26,6 @@ export interface LoadOptions {
   readonly systems?: readonly string[] | undefined;
   /** The values of `--set`. Those with a path replace values of a YAML or JSON file. */
   readonly changes?: Readonly<Record<string, string>>;
-  /** The command runs a file's `vary`. Otherwise, a note says that it does not. */
-  readonly usesVary?: boolean;
   readonly usesFailureRates?: boolean;
   /** The other keys that the command reads, if not all. A note names the rest. */
   readonly usedKeys?: readonly string[];
@@ -71,7 +65,6 @@ export async function loadDataFile(
   {
     systems,
     changes = {},
-    usesVary,
     usesFailureRates,
     usedKeys,
     text: remoteText,
@@ -105,12 +98,7 @@ export async function loadDataFile(
     if (!ownReader) loaded.set(key, file);
   }
   const { scenario } = file;
-  const variesNothing = Object.keys(getFileVariation(scenario.file, changes)).length === 0;
-  const unused = file.keys.filter((each) =>
-    each === "vary"
-      ? !usesVary && !variesNothing
-      : isPath(each) && usedKeys?.includes(each) === false,
-  );
+  const unused = file.keys.filter((each) => isPath(each) && usedKeys?.includes(each) === false);
   if (unused.length > 0)
     textNotes.push(`${path}: this command does not use ${joinWithAnd(unused)}`);
   if (scenario.file?.failureRates && !usesFailureRates)

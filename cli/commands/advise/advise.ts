@@ -12,6 +12,7 @@ import { parseScale } from "../../options/scale-flag.ts";
 import { type SdkFlag, sdkOption, sdkSetting } from "../../options/sdk-flag.ts";
 import { chooseSeed } from "../../options/seed.ts";
 import { collect, parseChanges, resolveTableChanges } from "../../options/settings.ts";
+import { rejectVary } from "../../options/vary.ts";
 import {
   type LoadFlags,
   readTableAndWorkload,
@@ -143,6 +144,7 @@ async function readAdviceRequest(
       name === undefined
         ? undefined
         : await findScenario(io, name, { changes, fileTables: flags.fileTables });
+    if (scenario) rejectVary("advise", scenario, flags);
     const { seed, seedFrom } = chooseSeed(io, flags.seed, scenario?.file?.seed);
     const scale = parseScale({ ...flags, ...(workload !== undefined && { workload }) });
     const input =

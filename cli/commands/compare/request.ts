@@ -22,6 +22,7 @@ import { getLoadOptions } from "../../options/parameter-flag.ts";
 import { applyScenarioOptions, hasFixedLength } from "../../options/scenario-options.ts";
 import { type ChosenSeed, chooseRunSeed, parseSeedRange } from "../../options/seed.ts";
 import { parseChanges } from "../../options/settings.ts";
+import { rejectVary } from "../../options/vary.ts";
 import { type LoadFlags, readTableAndWorkload } from "../../options/workload/load-flags.ts";
 import { rejectAsUsage, UsageError, withRangeErrorsAsUsage } from "../../process/usage-error.ts";
 import type { SeedRange } from "../../run-store/replay-command.ts";
@@ -100,6 +101,7 @@ export async function loadComparison(io: Io, input: CompareInput): Promise<Compa
       fileTables,
     }),
   );
+  rejectVary("compare", source, flags);
   const adjusted = applyOptions(source, { ...load, ...faults, changes });
   const { scenario, settings } = withRangeErrorsAsUsage(() =>
     applyTopologyChanges(adjusted, changes),

@@ -7,6 +7,7 @@ import { countOf, countText } from "../../../sim/parts/text/number-text.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { parameterOption } from "../../options/parameter-flag.ts";
 import { collect } from "../../options/settings.ts";
+import { rejectVary } from "../../options/vary.ts";
 import { type ExitCode, exitCode } from "../../process/exit-code.ts";
 import { OwnCrash } from "../../process/own-crash.ts";
 import type { Io } from "../../terminal/io.ts";
@@ -82,6 +83,7 @@ export const exploreCommand: CommandFactory = (io, done) =>
         usedKeys: ["systems", "cases", "settings", "topology"],
         fileTables: flags.fileTables,
       });
+      rejectVary("explore", scenario, flags);
       done(runExploration(io, readExploration(scenario, flags)));
     });
 

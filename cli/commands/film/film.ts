@@ -20,6 +20,7 @@ import type { FaultFlags } from "../../options/fault-flags.ts";
 import { seedHelp } from "../../options/seed.ts";
 import { collect, parseChanges } from "../../options/settings.ts";
 import { systemOption } from "../../options/system-flag.ts";
+import { rejectVary } from "../../options/vary.ts";
 import { type LoadFlags, withLoadFlags } from "../../options/workload/load-flags.ts";
 import { exitCode } from "../../process/exit-code.ts";
 import { OwnCrash } from "../../process/own-crash.ts";
@@ -125,6 +126,7 @@ async function runNamed(io: Io, name: string, flags: Flags) {
     changes,
     fileTables: flags.fileTables,
   });
+  rejectVary("film", source, flags);
   const { scenario, parameters } = readRequest(io, source, {
     ...flags,
     report: false,

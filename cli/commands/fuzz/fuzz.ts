@@ -7,6 +7,7 @@ import { loadUserScenario } from "../../catalog/user-scenario/load.ts";
 import { isCodeFile, isFile } from "../../catalog/user-scenario/path.ts";
 import { getLoadOptions, parameterOption } from "../../options/parameter-flag.ts";
 import { parseSeed } from "../../options/seed.ts";
+import { rejectVary } from "../../options/vary.ts";
 import { UsageError } from "../../process/usage-error.ts";
 import type { Io } from "../../terminal/io.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../command.ts";
@@ -60,6 +61,7 @@ export const fuzzCommand: CommandFactory = (io, done) => {
     )
     .action(async (system: string, flags: FuzzFlags) => {
       const scenario = await findTarget(io, system, flags);
+      rejectVary("fuzz", scenario, flags);
       const request = readSweep(io, [scenario], toSweepFlags(system, flags));
       const summary = await runSweep(io, {
         ...request,

@@ -8,6 +8,7 @@ import { hasTargets } from "../../../properties/results/capacity-result.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { isDataFile } from "../../catalog/user-scenario/path.ts";
 import { getLoadOptions } from "../../options/parameter-flag.ts";
+import { rejectVary } from "../../options/vary.ts";
 import { type ExitCode, exitCode } from "../../process/exit-code.ts";
 import { UsageError } from "../../process/usage-error.ts";
 import { replaceOutputFile } from "../../run-store/existing-files.ts";
@@ -89,13 +90,15 @@ async function planAndPrint(io: Io, file: string | undefined, flags: PlanFlags):
   return hasTargets(request.targets) && isUnknown ? exitCode.unknown : exitCode.holds;
 }
 
-function loadScenario({ scenarios, directory }: Io, name: string, flags: PlanFlags) {
+async function loadScenario({ scenarios, directory }: Io, name: string, flags: PlanFlags) {
   if (name.includes(".") && !isDataFile(name)) {
     throw new UsageError(
       `"${name}" is not a scenario file: expected a name that ends in .yaml or .json; other files need --table or --workload`,
     );
   }
-  return findScenario({ scenarios, directory }, name, getLoadOptions(flags));
+  const scenario = await findScenario({ scenarios, directory }, name, getLoadOptions(flags));
+  rejectVary("plan", scenario, flags);
+  return scenario;
 }
 
 /** The folder is checked first, so that a plan is not computed in vain. */

@@ -95,7 +95,6 @@ const gaps = {
   "the requests of batch": "tenants: { web: {}, batch: { workers: 1 } }",
   "requests for the larger items": "tenants: { a: { itemBytes: 20KB }, b: { rate: 20/s } }",
   "the case loop": "cases: [{ name: open }, { name: loop, workload: { workers: 1 } }]",
-  "the other values of table.wcu": "vary: { table.wcu: [1, 50] }",
   "the backfill": "faults: [{ at: 1s, add-index: { partitionKey: state } }]",
 };
 

@@ -2,7 +2,9 @@ import { type Command, Option } from "commander";
 import { findScenario } from "../../catalog/catalog.ts";
 import { loadAllScenarios } from "../../catalog/catalog-files.ts";
 import { withSystemSuffix } from "../../catalog/system-suffix.ts";
+import { isCodeFile } from "../../catalog/user-scenario/path.ts";
 import { maxCostOption, maxThrottledOption } from "../../options/capacity-targets.ts";
+import { rejectUnknownMetrics } from "../../options/metric-names.ts";
 import { getLoadOptions } from "../../options/parameter-flag.ts";
 import { reportOption } from "../../options/report-flag.ts";
 import { sdkOption } from "../../options/sdk-flag.ts";
@@ -213,6 +215,8 @@ async function runNamed(
   command: Command,
 ): Promise<ExitCode> {
   choosePage(io, flags);
+  // Only a run can show which metrics a user's code defines.
+  if (!names.some(isCodeFile)) rejectUnknownMetrics(flags.metrics, []);
   if (await isFaultMatrix(io, names, flags))
     return (await import("../sweep/fault-matrix.ts")).runMatrix(
       io,
@@ -220,7 +224,7 @@ async function runNamed(
       { jobs: "1", ...flags },
       command,
     );
-  const options = { ...getLoadOptions(flags), usesVary: true };
+  const options = getLoadOptions(flags);
   const { baseline, ...otherFlags } = flags;
   const requests: RunRequest[] = [];
   let drawn: number | undefined;

@@ -117,7 +117,7 @@ export function loadScenarioRunner(io: Io, input: ScenarioInput): TaskRunner<Fin
   return async (index) => {
     const { fileHash, ...request } = input.requests[index]!;
     const { parameters, flags } = request;
-    const options = { ...getLoadOptions(flags), usesVary: true };
+    const options = getLoadOptions(flags);
     const source = await findScenario(io, parameters.scenario, options);
     const scenario = applyScenarioOptions(source, parameters, request.input?.workload);
     // The user's file may have been edited. The main thread then runs the scenario.

@@ -17,6 +17,7 @@ import { chooseRunSeed } from "../../options/seed.ts";
 import { collect, resolveChanges } from "../../options/settings.ts";
 import { systemOption } from "../../options/system-flag.ts";
 import { validateRun } from "../../options/validate-run.ts";
+import { rejectVary } from "../../options/vary.ts";
 import { withLoadFlags } from "../../options/workload/load-flags.ts";
 import { openPool } from "../../parallel/pool.ts";
 import { type ExitCode, exitCode } from "../../process/exit-code.ts";
@@ -125,6 +126,7 @@ async function readTask(io: Io, name: string, flags: Flags, command: Command): P
   if (stored === undefined) {
     const scenario = withSystemSuffix(name, flags);
     const preview = await findScenario({ ...io, err: undefined }, scenario, getLoadOptions(flags));
+    rejectVary("shrink", preview, flags);
     const sharedOptions = readSharedOptions(io, flags, [preview]);
     return {
       scenario,

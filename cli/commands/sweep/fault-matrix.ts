@@ -55,7 +55,6 @@ export async function runMatrix(
     );
   const scenario = await findScenario(io, names[0]!, {
     ...getLoadOptions(flags),
-    usesVary: true,
     usesFailureRates: true,
   });
   const { file } = scenario;

@@ -49,7 +49,7 @@ export const sweepCommand: CommandFactory = (io, done) => {
       if (names.includes("all") && flags.system !== undefined) {
         throw new UsageError("--system does not apply to all scenarios: name the ones to run");
       }
-      const options = { ...getLoadOptions(flags), usesVary: true };
+      const options = getLoadOptions(flags);
       const scenarios = names.includes("all")
         ? await loadAllScenarios(io)
         : await Promise.all(

@@ -67,6 +67,23 @@ export const getFileVariation = (file: ScenarioOrigin | undefined, changes = {})
     Object.entries(file?.vary ?? {}).filter(([name]) => !Object.hasOwn(changes, name)),
   );
 
+/**
+ * For a command or call that does not run a file's `vary`, and would otherwise use a value that the
+ * file does not list.
+ */
+export function rejectVariation(
+  file: ScenarioOrigin | undefined,
+  changes: object,
+  subject: string,
+  advise: (name: string, firstValue: string) => string,
+): void {
+  const entries = Object.entries(getFileVariation(file, changes));
+  if (entries.length === 0) return;
+  const [name, values] = entries[0]!;
+  const names = entries.map(([each]) => each).join(", ");
+  throw new RangeError(`${subject} does not run vary (${names}): ${advise(name, values[0]!)}`);
+}
+
 /** The last name changes fastest, and each combination is followed by its baseline. */
 export function listVariants(vary: Variation = {}, baseline = false): Variant[] {
   let grid: Variant["values"][] = [{}];

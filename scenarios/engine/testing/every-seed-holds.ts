@@ -5,7 +5,12 @@ import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
 import { syncFileEditors } from "../overrides/edit-scenario.ts";
 import { isOwn } from "../overrides/own-expectations.ts";
 import { applySetupRule } from "../overrides/setup-rule.ts";
-import { getFileVariation, listVariants, selectPaths } from "../overrides/variants.ts";
+import {
+  getFileVariation,
+  listVariants,
+  rejectVariation,
+  selectPaths,
+} from "../overrides/variants.ts";
 import { acceptScenario, resolveScenario, type Scenario } from "../scenario.ts";
 import { CheckFailure, findFailedCheck } from "./check-failure.ts";
 import { withShortStack } from "./error-stack.ts";
@@ -21,7 +26,6 @@ import {
   simulateQuietly,
   simulationKeys,
 } from "./simulate.ts";
-import type { UnusedInput } from "./unused-input.ts";
 
 export interface SeedOptions extends Omit<SimulateOptions, "seed">, PropertyPageOptions {
   /**
@@ -58,7 +62,7 @@ export function everySeedHolds(
     const { page: _, title: __, ...options } = given;
     const accepted = acceptScenario(scenario);
     const search = new SeedSearch(accepted, options.seeds ?? getDefaultSeeds(accepted));
-    const points = listPoints(scenario, accepted, options, search.unused);
+    const points = listPoints(scenario, accepted, options);
     const write = openPage?.(given);
     const log = write && new SeedLog(points, (seed, own) => formatReplay(scenario, seed, own));
     const test = () => {
@@ -86,7 +90,6 @@ function listPoints(
   scenario: Scenario,
   accepted: Scenario,
   options: SeedOptions,
-  unused: UnusedInput,
 ): readonly SeedPoint<SeedOptions>[] {
   const { bug: _, ...rest } = options;
   const fixed = collectSettings(scenario, options);
@@ -96,7 +99,7 @@ function listPoints(
   const hasEdits = Object.keys(listEdits(variants[0]!)).length > 0;
   if (hasEdits && edit === undefined) {
     const advice = "a path works only in a scenario as buildScenario or parseScenario returned it";
-    unused.addVariation(scenario, fixed, advice);
+    rejectVariation(scenario.file, fixed, "everySeedHolds", () => advice);
     return [{ scenario: accepted, options, variant: undefined }];
   }
   return variants.map((variant) => ({

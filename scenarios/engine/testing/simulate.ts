@@ -6,7 +6,7 @@ import { underRandomFaults } from "../overrides/under-random-faults.ts";
 import { type RunOptions, runWithObservers } from "../run.ts";
 import { acceptScenario, readScenario, type Scenario } from "../scenario.ts";
 import { withShortStack } from "./error-stack.ts";
-import { warnOfSingleRun } from "./unused-input.ts";
+import { rejectFileVariation, warnOfSingleRun } from "./unused-input.ts";
 
 export interface SimulateOptions {
   /** The seed for all randomness. Defaults to the `seed` of a scenario file, or else 1. */
@@ -35,15 +35,17 @@ const ownCheckAdvice = "add holds(check) to a case's expect, or pass checks to e
 
 /**
  * Runs a scenario in this process and checks it. It uses no files or clock, and the same arguments
- * give the same result on any machine. It makes one run, and warns if a file asks for more.
+ * give the same result on any machine. It makes one run, so `settings` must fix a file's `vary`.
  *
  * @throws RangeError with a user-facing message for an invalid option, setting, machine or workload
  */
 export function simulate(scenario: Scenario, options: SimulateOptions = {}): SimulationResult {
-  const result = simulateQuietly(
-    withShortStack(() => acceptScenario(scenario)),
-    options,
-  );
+  const accepted = withShortStack(() => {
+    const read = acceptScenario(scenario);
+    rejectFileVariation("simulate", read, options.settings ?? {});
+    return read;
+  });
+  const result = simulateQuietly(accepted, options);
   warnOfSingleRun(scenario, options, result);
   return result;
 }

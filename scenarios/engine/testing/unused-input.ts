@@ -6,7 +6,8 @@ import type {
   IdenticalRun,
   RunResult,
 } from "../../../properties/results/run-result.ts";
-import { getFileVariation } from "../overrides/variants.ts";
+import { resolveSettingNames } from "../overrides/setting-names.ts";
+import { isPath, rejectVariation } from "../overrides/variants.ts";
 import type { Scenario } from "../scenario.ts";
 
 export class UnusedInput {
@@ -18,13 +19,6 @@ export class UnusedInput {
     if (file?.failureRates) this.sentences.add("only runFaultMatrix uses failureRates");
     for (const { name, reason } of omitted)
       this.sentences.add(`${name}: not run, because ${reason}`);
-    return this;
-  }
-
-  /** For a call that does not repeat its runs for a file's `vary`, except where `settings` fix it. */
-  addVariation({ file }: Scenario, settings: object = {}, advice = searchAdvice): this {
-    const names = Object.keys(getFileVariation(file, settings));
-    if (names.length > 0) this.sentences.add(`vary (${names.join(", ")}) was not run: ${advice}`);
     return this;
   }
 
@@ -68,17 +62,34 @@ export class UnusedInput {
 
 const searchAdvice = "use everySeedHolds or study";
 
+/** @param settings undefined if the call has no such option */
+export function rejectFileVariation(
+  call: string,
+  scenario: Scenario,
+  settings?: Readonly<Record<string, string>>,
+): void {
+  rejectVariation(
+    scenario.file,
+    resolveSettingNames(settings ?? {}, scenario),
+    call,
+    (name, value) =>
+      settings && !isPath(name)
+        ? `${searchAdvice}, or choose a value with settings: ${JSON.stringify({ [name]: value })}`
+        : `${searchAdvice}, or remove vary`,
+  );
+}
+
 /** A loop over seeds prints each warning once. */
 const reportedFiles = new WeakSet<object>();
 
 export function warnOfSingleRun(
   scenario: Scenario,
-  { seed, settings }: { seed?: number; settings?: object },
+  { seed }: { seed?: number },
   result?: RunResult,
 ): void {
   if (scenario.file === undefined || reportedFiles.has(scenario.file)) return;
   reportedFiles.add(scenario.file);
-  const unused = new UnusedInput().addVariation(scenario, settings);
+  const unused = new UnusedInput();
   if (seed === undefined) unused.addSeeds(scenario);
   // A comparison has its own list of systems.
   if (result) unused.addScenario(scenario).addResult(result);

@@ -27,10 +27,8 @@ export interface TestCli {
  */
 export function createTestCli(t: ExecutionContext, program = main): TestCli {
   const directory = mkdtempSync(join(tmpdir(), "quorate-cli-"));
-  const state = `${directory}-state`;
-  for (const path of [directory, state])
-    t.teardown(() => rmSync(path, { recursive: true, force: true }));
-  return createCli({ directory, scenarios, environment: { XDG_STATE_HOME: state } }, program);
+  t.teardown(() => rmSync(directory, { recursive: true, force: true }));
+  return createCli({ directory, scenarios }, program);
 }
 
 /** Like `createTestCli`, for use outside a test. The caller must remove the directory. */

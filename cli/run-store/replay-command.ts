@@ -6,7 +6,7 @@ import {
 } from "../../scenarios/inputs/workload/workload-flag-parser.ts";
 import { shellQuote } from "../../sim/parts/text/shell-quote.ts";
 import { splitSystemSuffix } from "../catalog/system-suffix.ts";
-import { filePath } from "../catalog/user-scenario/path.ts";
+import { filePath, isCodeFile } from "../catalog/user-scenario/path.ts";
 import type { RunFile } from "./run-file.ts";
 
 /** The parameters that determine what happens in a run. */
@@ -48,6 +48,13 @@ export const replayCommand = ({
       fileTables: fileTables.filter((each) => each.scenario === filePath(scenario)),
     }),
   ].join(" ");
+
+/** Returns the command that replays the shrunk file at `path`, which cannot load code by itself. */
+export function formatStoredReplay(path: string, { scenario }: Pick<RunFile, "scenario">): string {
+  const code = filePath(scenario);
+  const args = [path, ...(isCodeFile(code) ? ["--scenario", code] : [])];
+  return ["npx quorate replay", ...args.map(shellQuote)].join(" ");
+}
 
 function scenarioArgs(name: string): readonly string[] {
   const { base, system } = splitSystemSuffix(name);

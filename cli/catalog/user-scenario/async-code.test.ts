@@ -76,7 +76,7 @@ test("the trace of a shrunk file ends with the console output of the failing ste
   });`;
   const { cli } = createProject(t, { "register-node.mjs": failing });
   await cli.type("shrink", "./register.mjs", "--seed", "1", "--out", "least.json");
-  const { code, out, err } = await cli.type("trace", "least.json");
+  const { code, out, err } = await cli.type("trace", "least.json", "--scenario", "register.mjs");
   t.is(code, 0, err);
   t.regex(out, /fails on put r\d+ .*\n# +console: got put\n# +uncaught exception: .*node\.mjs:2/);
   t.is((await cli.type("trace", "least.json", "--seed", "2")).code, 254);

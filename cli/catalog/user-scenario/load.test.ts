@@ -40,7 +40,8 @@ test("a scenario file runs, is stored, and can be replayed with the printed comm
   t.is(run.code, 0, run.err);
   t.regex(run.out, /\nreplay: npx quorate run \.\/mine\.mjs --seed 1\n$/);
   t.deepEqual(readdirSync(join(directory, "store")), ["mine"]);
-  t.regex((await type("replay", "store/mine/latest", "--quiet")).out, /^identical/);
+  const replay = await type("replay", "store/mine/latest", "--scenario", "mine.mjs", "--quiet");
+  t.regex(replay.out, /^identical/);
   t.regex((await type("trace", "mine.mjs", "--seed", "1")).out, /^# mine\.mjs, seed 1\n/);
   t.is((await type("./mine.ts", "--quiet", "--no-report")).code, 0);
 });
@@ -54,7 +55,7 @@ test("sweep workers load a scenario file, and a failure is shrunk [slow]", async
   const [, file = ""] = /replay: npx quorate replay (\S+)/.exec(swept.out) ?? [];
   const { scenario } = JSON.parse(readFileSync(join(directory, file), "utf8"));
   t.is(scenario, "./mine.mjs");
-  t.regex((await type("replay", file, "--quiet")).out, /^reproduced/);
+  t.regex((await type("replay", file, "--scenario", scenario, "--quiet")).out, /^reproduced/);
 });
 
 const wrong: readonly (readonly [string, string, RegExp])[] = [

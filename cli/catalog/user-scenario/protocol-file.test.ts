@@ -61,7 +61,7 @@ for (const [kind, code] of Object.entries(files)) {
     t.is((await type(`run ${run} --no-report`)).code, 1);
     t.regex((await type(`trace ${run}`)).out, /fault +begin: /);
     t.is((await type(`shrink ${run} --out least.json`)).code, 1);
-    t.is((await type("replay least.json")).code, 0);
+    t.is((await type("replay least.json --scenario ./store.mjs")).code, 0);
     const explore = "explore ./store.mjs --operations 2 --crashes 1";
     const { code: exitCode, out } = await type(explore);
     t.is(exitCode, 0);

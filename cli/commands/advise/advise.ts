@@ -34,6 +34,7 @@ import type { Io } from "../../terminal/io.ts";
 import { printableJson } from "../../terminal/printable.ts";
 import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../command.ts";
+import { scenarioOption } from "../replay/stored-argument.ts";
 import { loadStoredScenario, rejectUnrepeatable } from "../replay/stored-version.ts";
 import { toPlanOptions } from "../run/plan-options.ts";
 import { readPrices } from "../run/price-file.ts";
@@ -42,6 +43,7 @@ import { renderAdvice } from "./advice-summary.ts";
 
 interface Flags extends LoadFlags, SdkFlag {
   readonly maxThrottled?: string;
+  readonly scenario?: string;
   readonly workload?: string;
   readonly scale?: string;
   readonly prices?: string;
@@ -71,6 +73,7 @@ export const adviseCommand: CommandFactory = (io, done) =>
         "the seed of every plan; default a scenario file's seed, else $QUORATE_SEED, else 1",
       )
       .addOption(sdkOption())
+      .addOption(scenarioOption())
       .option("--set <name=value>", "change a setting; may be repeated", collect)
       .option("--json", "print only one JSON document on standard output")
       // `advise` writes no report, but accepts this flag so that `plan` commands can be reused.
@@ -135,6 +138,8 @@ async function readAdviceRequest(
   const overrides = readTableAndWorkload(io, { workload: source, ...flags });
   const run = source === undefined ? undefined : readStoredRunFile(io, source);
   if (run === undefined) {
+    if (flags.scenario !== undefined)
+      throw new UsageError("--scenario applies only to a stored run: expected a run's folder");
     const [name, argument] = source && isScenario(io, source) ? [source] : [undefined, source];
     if (argument !== undefined && flags.workload !== undefined)
       throw new UsageError(`expected one workload, but got "${argument}" and --workload`);
@@ -160,7 +165,7 @@ async function readAdviceRequest(
     return { scenario, parameters, input, notes: [] };
   }
   const recorded = parseRunFile(run.text, displayPath(io, run.file)).run;
-  const sources = { file: run.file, flags: {}, followsPaths: !run.isReport };
+  const sources = { file: run.file, flags, followsPaths: !run.isReport };
   const { scenario, stored: parameters } = await rejectUnrepeatable(recorded, () =>
     loadStoredScenario(io, recorded, sources),
   );

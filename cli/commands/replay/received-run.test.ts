@@ -109,15 +109,13 @@ test("no command opens a path that a report names [slow]", async (t) => {
   t.regex((await recipient.type("trace report.html --until 1ms")).out, /^# got\/\[2J/);
 });
 
-test("the user names the code of a report, and its hash is checked [slow]", async (t) => {
+test("the user names the code of a report [slow]", async (t) => {
   const code = `export { default } from "${new URL("../../test/fixtures/all-well.ts", import.meta.url)}";\n`;
-  const { type, read } = createUser(t, { "a.mjs": code, "copy.mjs": code, "b.mjs": `${code};` });
+  const { type, read } = createUser(t, { "a.mjs": code, "copy.mjs": code });
   t.like(await type("run a.mjs --seed 1 --out one"), { code: 0, err: "" });
   t.true(read("one/report.html").includes("replay report.html --scenario FILE"));
-  t.is((await type("replay one")).code, 0);
   t.is((await type("replay one/report.html")).code, 254);
   t.is((await type("replay one/report.html --scenario copy.mjs")).code, 0);
-  t.regex((await type("replay one/report.html --scenario b.mjs")).err, /expected SHA-256/);
 });
 
 test("trace shows the stored events of a run that cannot be repeated [slow]", async (t) => {

@@ -8,7 +8,6 @@ import { readVersionFields } from "../../process/version.ts";
 import { createReportOnlyArtifacts, createRunArtifacts } from "../../run-store/artifacts.ts";
 import { chooseTempFolder, type StagedFolder, stageFiles } from "../../run-store/output-folder.ts";
 import type { OutputOwner } from "../../run-store/output-record.ts";
-import { recordOwnCode } from "../../run-store/own-code.ts";
 import { formatRunFile } from "../../run-store/run-file.ts";
 import { chooseRunFolder, commitRunFolder, listRunFileNames } from "../../run-store/run-folder.ts";
 import { createRunFile } from "../../run-store/run-record.ts";
@@ -63,7 +62,6 @@ export function storeReport(io: Io, path: string, request: RunRequest, output: R
     path,
     runActivity(writing, () => renderReport({ ...page, inputs })),
   );
-  recordOwnCode(io, request.parameters.scenario, path);
 }
 
 /** Returns the run file, and the recording as the report shows it. */
@@ -104,12 +102,11 @@ function describeRun(io: Io, request: RunRequest, output: RunOutput) {
 export function commitRun(
   io: Io,
   staged: StagedFolder,
-  { parameters, flags }: RunRequest,
+  { flags }: RunRequest,
   owner: OutputOwner = { kind: "run", root: staged.folder },
 ): void {
   const { folder } = staged;
   commitRunFolder(io, owner, staged, flags.out);
-  recordOwnCode(io, parameters.scenario, join(folder, "config.json"));
   if (flags.out === undefined) {
     linkLatest(io, folder);
     updateStoreIndex(io);

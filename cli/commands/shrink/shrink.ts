@@ -6,7 +6,6 @@ import { resolveName } from "../../../properties/results/check-aliases.ts";
 import { quoteCheckLabel } from "../../../properties/results/lead.ts";
 import { prepare } from "../../../scenarios/engine/runner/prepare/prepare.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
-import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
 import { findScenario, previewFile } from "../../catalog/catalog.ts";
 import { type SystemFlag, withSystemSuffix } from "../../catalog/system-suffix.ts";
 import { isCodeFile } from "../../catalog/user-scenario/path.ts";
@@ -25,7 +24,7 @@ import { watchInterruption } from "../../process/interruption.ts";
 import { OwnCrash } from "../../process/own-crash.ts";
 import { UsageError } from "../../process/usage-error.ts";
 import { readVersionFields, type StoredVersion } from "../../process/version.ts";
-import { recordOwnCode } from "../../run-store/own-code.ts";
+import { formatStoredReplay } from "../../run-store/replay-command.ts";
 import { displayPath } from "../../run-store/store.ts";
 import type { Io } from "../../terminal/io.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
@@ -199,7 +198,6 @@ async function shrinkRun(
   }
   const path = resolveOutputPath(scenarioFileName(file));
   writeScenarioFile(io, path, file);
-  recordOwnCode(io, name, path);
   if (signal.aborted)
     io.err.write("quorate: interrupted; the file has the smallest failing run found so far\n");
   io.out.write(
@@ -282,7 +280,7 @@ function renderResult(
   flags: Flags,
   paint: Paint,
 ): string {
-  const replay = `replay: npx quorate replay ${printable(shellQuote(displayPath(io, path)))}\n`;
+  const replay = `replay: ${printable(formatStoredReplay(displayPath(io, path), file))}\n`;
   const reason = `${quoteCheckLabel(file.breaks.property, file.breaks.label)} fails: ${file.breaks.reason}.`;
   const verdictLine = renderVerdict("broken", printable(reason), paint);
   return `${flags.quiet ? "" : formatShrunkScenario(file)}${replay}${verdictLine}`;

@@ -2,7 +2,6 @@ import { join } from "node:path";
 import { untilInterrupted } from "../../process/interruption.ts";
 import { canReplace } from "../../run-store/existing-files.ts";
 import { writeOutput } from "../../run-store/output-folder.ts";
-import { recordOwnCode } from "../../run-store/own-code.ts";
 import type { Io } from "../../terminal/io.ts";
 import {
   formatScenarioFile,
@@ -49,9 +48,7 @@ export async function shrinkGroups(
     if (file === undefined) continue;
     const name = chooseName(io, folder, scenarioFileName(file));
     writeOutput(io, toOwner(folder, plan), [{ name, contents: [formatScenarioFile(file)] }]);
-    const path = join(folder, name);
-    recordOwnCode(io, file.scenario, path);
-    shrunk.push({ path, file });
+    shrunk.push({ path: join(folder, name), file });
   }
   io.showProgress?.();
   return shrunk;

@@ -1,10 +1,10 @@
 /** The output of `quorate sweep` and `quorate fuzz`. */
 
+import { formatStoredReplay } from "../../run-store/replay-command.ts";
 import { join } from "node:path";
 import type { Study } from "../../../properties/results/study-result.ts";
 import type { Field } from "../../../reports/summary/layout.ts";
 import { countOf, countText, plainText } from "../../../sim/parts/text/number-text.ts";
-import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
 import { formatVersion, readVersion } from "../../process/version.ts";
 import { displayPath } from "../../run-store/store.ts";
 import type { Io } from "../../terminal/io.ts";
@@ -124,8 +124,8 @@ export function renderShrunkFailures(
   request: SweepRequest,
   shrunk: readonly ShrunkGroup[],
 ): string {
-  const replay = ({ path }: ShrunkGroup) =>
-    `npx quorate replay ${printable(shellQuote(displayPath(io, path)))}\n`;
+  const replay = ({ path, file }: ShrunkGroup) =>
+    `${printable(formatStoredReplay(displayPath(io, path), file))}\n`;
   if (hasBriefOutput(request))
     return shrunk[0]
       ? `A failure was shrunk (--verbose prints it).\nreplay: ${replay(shrunk[0])}`

@@ -16,8 +16,7 @@ import type {
 import { formatValues } from "../../../scenarios/engine/overrides/variants.ts";
 import { decideSearch } from "../../../scenarios/engine/search-verdict.ts";
 import { formatScriptOperation } from "../../../scenarios/engine/shrinking/operation-text.ts";
-import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
-import { formatSweepCommand } from "../../run-store/replay-command.ts";
+import { formatStoredReplay, formatSweepCommand } from "../../run-store/replay-command.ts";
 import { listInputPaths } from "../../run-store/stored-inputs.ts";
 import { formatFailureRate, hasBound } from "../../terminal/failure-rate.ts";
 import type { ScenarioFile } from "../shrink/scenario-file.ts";
@@ -172,7 +171,7 @@ function failureView(group: FailureGroup, { place = "", shrunk }: SweepPageConte
   );
   const minimalRun = shrunkEntry && {
     file: encodeURIComponent(shrunkEntry[0]),
-    replay: `npx quorate replay ${shellQuote(join(place, shrunkEntry[0]))}`,
+    replay: formatStoredReplay(join(place, shrunkEntry[0]), shrunkEntry[1]),
     operations: shrunkEntry[1].operations.map(formatScriptOperation),
     faults: shrunkEntry[1].faults.map(({ says }) => says),
     timeline: shrunkEntry[1].timeline,

@@ -1,26 +1,25 @@
-import { cpSync, existsSync, readFileSync, symlinkSync } from "node:fs";
+import { existsSync, readFileSync, symlinkSync } from "node:fs";
 import test, { type ExecutionContext } from "ava";
-import { createUser } from "../user.test-helper.ts";
+import { createUser } from "../../user.test-helper.ts";
 
 const readReleased = (name: string) =>
-  JSON.parse(readFileSync(new URL(`../test/released/0.4.0/${name}`, import.meta.url), "utf8"));
+  JSON.parse(readFileSync(new URL(`../../test/released/0.4.0/${name}`, import.meta.url), "utf8"));
 const reexport = (name: string) =>
-  `export { default } from "${new URL(`../test/fixtures/${name}.ts`, import.meta.url)}";\n`;
+  `export { default } from "${new URL(`../../test/fixtures/${name}.ts`, import.meta.url)}";\n`;
 
 function receive(t: ExecutionContext) {
   const user = createUser(t);
   const code = `import fs from "node:fs"; fs.writeFileSync(${JSON.stringify(user.path("ran"))}, "");`;
-  for (const name of ["got/x.mjs", "got/sub/x.mjs", "other/x.mjs"]) user.write(name, code);
+  for (const name of ["got/x.mjs", "other/x.mjs"]) user.write(name, code);
   const send = (name: string, edit: object, source = "run/config.json") =>
     user.write(name, JSON.stringify({ ...readReleased(source), inputs: {}, ...edit }));
   return { ...user, send, hasRun: () => existsSync(user.path("ran")) };
 }
 
-test("no command loads code from the folder of a received file of any name [needs linux] [slow]", async (t) => {
+test("no command loads the code that a stored file of any name refers to [needs linux] [slow]", async (t) => {
   const { type, path, write, send, hasRun, cli } = receive(t);
   symlinkSync("got", path("link"));
   symlinkSync("got/x.mjs", path("into.mjs"));
-  symlinkSync("../other", path("got/out"));
   symlinkSync("../got/run.json", path("other/link.json"));
   write("importer.mjs", 'import "./got/x.mjs";');
   const lines = [
@@ -36,7 +35,7 @@ test("no command loads code from the folder of a received file of any name [need
     "advise got/my-config.json",
   ];
   const paths =
-    "got/x.mjs got/sub/x.mjs other/../got/x.mjs link/x.mjs into.mjs link/out/x.mjs importer.mjs fuzz:got/x.mjs@dynamo";
+    "got/x.mjs other/x.mjs into.mjs importer.mjs fuzz:got/x.mjs@dynamo";
   for (const scenario of [...paths.split(" "), path("got/x.mjs")]) {
     for (const name of ["run.json", "CONFIG.JSON", "attachment", "my-config.json"])
       send(`got/${name}`, { scenario });
@@ -66,34 +65,38 @@ test("received code is not loaded under the name of another kind of file [needs 
   }
 });
 
-test("replay loads and names code outside the folder", async (t) => {
+test("a received folder does not run the user's unrelated file of the same name", async (t) => {
   const { type, send, hasRun } = receive(t);
-  send("got/run.json", { scenario: "other/x.mjs" });
-  t.regex(
-    (await type("replay got/run.json")).err,
-    /^quorate: note: loading the code in other\/x\.mjs/m,
-  );
+  send("got/config.json", { scenario: "other/x.mjs" });
+  const { code, err } = await type("replay got");
+  t.is(code, 254);
+  t.regex(err, /needs the code in other\/x\.mjs.* --scenario FILE/);
+  t.false(hasRun());
+  await type("advise got --scenario other/x.mjs");
   t.true(hasRun());
 });
 
-test("a run next to its code replays only for its author, also after an edit of the code", async (t) => {
-  const author = createUser(t, { "mine.mjs": reexport("all-well") });
-  await author.type("run ./mine.mjs --seed 1 --out .");
-  t.regex((await author.type("replay . --quiet")).out, /^identical/);
-  const recipient = createUser(t);
-  cpSync(author.path("."), recipient.path("."), { recursive: true });
-  t.is((await recipient.type("replay .")).code, 254);
-  t.is((await recipient.type("replay . --scenario mine.mjs")).code, 0);
-  author.write("mine.mjs", `${reexport("all-well")}// edited`);
-  t.regex((await author.type("replay . --quiet")).out, /^identical/);
-  // The folder comes back, and is unpacked over the original.
-  cpSync(recipient.path("."), author.path("."), { recursive: true, preserveTimestamps: true });
-  t.regex((await author.type("replay .")).err, /needs the code/);
+test("--scenario accepts edited code, with a note", async (t) => {
+  const { type, write } = createUser(t, { "mine.mjs": reexport("all-well") });
+  await type("run ./mine.mjs --seed 1 --out o");
+  t.is((await type("replay o")).code, 254);
+  t.like(await type("replay o --scenario mine.mjs"), { code: 0, err: "" });
+  write("mine.mjs", `${reexport("all-well")}// edited`);
+  const { out, err } = await type("replay o --scenario mine.mjs --quiet");
+  t.regex(out, /^identical/);
+  t.regex(err, /^quorate: note: mine\.mjs or a file that it imports differs/);
+  t.regex((await type("replay o --scenario none.mjs")).err, /cannot read none\.mjs/);
 });
 
-test("a shrunk file next to its code replays for its author", async (t) => {
-  const { type, write } = createUser(t, { "mine.mjs": reexport("goes-wrong") });
-  await type("shrink mine.mjs --seed 1 --out least.json");
-  write("mine.mjs", `${reexport("goes-wrong")}// edited`);
-  t.regex((await type("replay least.json --quiet")).out, /^reproduced/);
+test("the printed replay command of a shrunk file names its code [slow]", async (t) => {
+  const { type, read } = createUser(t, { "mine.mjs": reexport("goes-wrong") });
+  const outputs = [
+    (await type("shrink mine.mjs --seed 1 --out least.json")).out,
+    (await type("sweep mine.mjs --seeds 1..1 --jobs 1 --out swept")).out,
+    read("swept/sweep.html"),
+  ];
+  for (const output of outputs) {
+    const [command = ""] = /(?<=npx quorate )replay [^<\n]+/.exec(output) ?? [];
+    t.regex((await type(command, "--quiet")).out, /^reproduced/, command);
+  }
 });

@@ -158,6 +158,18 @@ for (const name of list("shrunk")) {
     for (const command of ["film", "shrink"])
       t.regex((await type(command, basename(name))).err, /quorate replay/);
   });
+
+  test(`run fails with a shrunk file that fails again, and stores that run: ${name} [slow]`, async (t) => {
+    const { type, rerun } = openFolder(t, name, stored);
+    const { reproduced, now } = JSON.parse((await rerun("replay", "--json")).out);
+    const run = await rerun("run", "--json", "--out", "out");
+    assertOneNote(t, run, version);
+    if (now === null) return void t.regex(run.err, advice(version));
+    if (reproduced) t.is(run.code, 1, describe(run));
+    t.is(JSON.parse(run.out).cases[0].fingerprint, now);
+    const code = scenario.endsWith(".mjs") ? ["--scenario", scenario] : [];
+    t.regex((await type("replay", "out", "--quiet", ...code)).out, /^identical/);
+  });
 }
 
 for (const name of list("events")) {

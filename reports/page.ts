@@ -48,7 +48,7 @@ export function renderReport(
     recording.leastRun && renderFailureExplanation(recording.leastRun, result),
     renderReplay(result, recording.inputs),
     renderDetails(recording, cases, lead),
-    renderRunFacts(result, options?.reportOnly === true, hasFiles),
+    renderRunFacts(result, options?.reportOnly === true, hasFiles, recording.inputs),
     footer,
   ];
   return applyDisplayNames(renderChartPage(title, content, options).markup, recording.cases);

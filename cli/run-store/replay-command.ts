@@ -26,6 +26,7 @@ export type RunParameters = Pick<
   | "for"
   | "mainOnly"
   | "maxEvents"
+  | "shrunk"
 >;
 
 type ReplayOptions = Omit<RunParameters, "scenario" | "seed" | "mode" | "workload">;
@@ -39,9 +40,10 @@ export const replayCommand = ({
 }: RunParameters): string =>
   [
     "npx quorate run",
-    ...scenarioArgs(scenario).map(shellQuote),
-    "--seed",
-    String(seed),
+    ...(options.shrunk
+      ? [options.shrunk.from]
+      : [...scenarioArgs(scenario), "--seed", String(seed)]
+    ).map(shellQuote),
     // The other scenarios of an overview or a sweep can have other parameters.
     ...listQuotedOptions({
       ...options,
@@ -49,7 +51,7 @@ export const replayCommand = ({
     }),
   ].join(" ");
 
-/** Returns the command that replays the shrunk file at `path`, which cannot load code by itself. */
+/** Returns the command that replays the run or shrunk file at `path`, which cannot load code by itself. */
 export function formatStoredReplay(path: string, { scenario }: Pick<RunFile, "scenario">): string {
   const code = filePath(scenario);
   const args = [path, ...(isCodeFile(code) ? ["--scenario", code] : [])];
@@ -67,11 +69,15 @@ export const formatRunOptions = (options: RunOptions): string =>
 
 type RunOptions = ReplayOptions & Partial<Pick<RunParameters, "mode" | "workload">>;
 
-function listQuotedOptions({ mode, workload, ...options }: RunOptions): readonly string[] {
+function listQuotedOptions({ mode, workload, shrunk, ...given }: RunOptions): readonly string[] {
+  // A shrunk file has its own settings, table and workload.
+  const { maxEvents } = given;
+  const options = shrunk ? { changes: {}, ...(maxEvents && { maxEvents }) } : given;
   const args = [...settingArgs(options)];
   if (workload !== undefined) args.push("--workload", workload.from);
   if (workload !== undefined && workload.scale !== 1) args.push("--scale", String(workload.scale));
   args.push(...optionArgs(options));
+  if (shrunk?.scenario !== undefined) args.push("--scenario", shrunk.scenario);
   if (mode === "check") args.push("--check");
   return args.map(shellQuote);
 }

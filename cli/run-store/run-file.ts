@@ -57,6 +57,15 @@ export interface UserFaultSchedule {
   readonly lateHeals?: readonly string[];
 }
 
+/** The shrunk file that a run took its case, requests and faults from. */
+export interface ShrunkSource {
+  readonly from: string;
+  /** The file as it was read, because only its own version tells how to migrate it. */
+  readonly text: string;
+  /** The value of `--scenario`. */
+  readonly scenario?: string;
+}
+
 export interface RunFile {
   readonly tool: "quorate";
   readonly version: string;
@@ -84,6 +93,7 @@ export interface RunFile {
   /** Set if control runs were skipped. */
   readonly mainOnly?: true;
   readonly maxEvents?: number;
+  readonly shrunk?: ShrunkSource;
   readonly configHash: string;
   readonly fingerprint: string;
   readonly cases: readonly StoredCase[];
@@ -153,6 +163,7 @@ const runFileSchema = objectSchema({
       secretPositions: v.exactOptional(listOf(listOf(count))),
     }),
   ),
+  shrunk: v.exactOptional(objectSchema({ from: text, text, scenario: v.exactOptional(text) })),
   inputs: v.exactOptional(storedInputsSchema),
   configHash: text,
   fingerprint: text,

@@ -68,10 +68,11 @@ export const getFileInputs = ({ file }: Scenario): StoredInputs | undefined =>
 export function collectInputs(
   directory: string,
   scenario: Scenario,
-  run: Parameters<typeof resolveScenario>[1] & Pick<RunResult, "cases">,
+  run: Parameters<typeof resolveScenario>[1] & Pick<RunResult, "cases"> & { scenario?: string },
   log: RecordedLog | undefined,
 ): StoredInputs {
-  const path = filePath(scenario.name);
+  // The run of a shrunk file is named after that file, and not after its code.
+  const path = filePath(run.scenario ?? scenario.name);
   const isSmall = log !== undefined && log.times.length <= maxStoredRequests;
   const parsed = isSmall ? v.safeParse(logSchema, JSON.parse(JSON.stringify(log))) : undefined;
   const inputs = {
@@ -119,17 +120,17 @@ export function listNeededFiles(
 }
 
 type FileSources = {
-  readonly [Name in "table" | "workload" | "schedule"]?: { readonly from: string };
-} & { readonly fileTables?: readonly FileTable[] };
+  readonly [Name in "table" | "workload" | "schedule" | "shrunk"]?: { readonly from: string };
+} & { readonly scenario?: string; readonly fileTables?: readonly FileTable[] };
 
 /** Lists the paths of a run's inputs as they were typed, for `shortenPaths`. */
 export const listInputPaths = (
   { name, file }: Pick<Scenario, "name" | "file">,
-  { table, workload, schedule, fileTables = [] }: FileSources,
+  { scenario: source = name, table, workload, schedule, shrunk, fileTables = [] }: FileSources,
 ): readonly (string | undefined)[] => [
-  filePath(name),
+  ...new Set([name, source].map(filePath)),
   ...fileTables.map(({ scenario }) => scenario),
-  ...[table, workload, schedule, ...fileTables, ...(file?.content?.tables ?? [])].map(
+  ...[table, workload, schedule, shrunk, ...fileTables, ...(file?.content?.tables ?? [])].map(
     (each) => each?.from,
   ),
 ];

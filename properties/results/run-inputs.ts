@@ -8,6 +8,8 @@ export interface RecordedInputs {
   readonly needed?: readonly NeededFile[];
   /** The terminal's lines about the table and about what each database lacks. */
   readonly tableLines?: readonly (readonly [name: string, text: string])[];
+  /** The run is that of a shrunk file, which cannot be shrunk again. */
+  readonly isShrunk?: true;
   /** The name of the page, if it is written without the run's other files. */
   readonly pageName?: string;
 }

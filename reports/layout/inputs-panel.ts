@@ -24,7 +24,7 @@ export function renderInputsPanel(inputs: RecordedInputs = {}): Markup | undefin
   const name = file?.name.replace(/^.*[/\\]/s, "");
   return renderDisclosure("inputs", "Inputs", "What is needed to repeat this run?", [
     runFile !== undefined &&
-      markup`<p class="lede"><code>${formatReportCommand("replay", inputs)}</code> repeats this run in any directory. <code>trace</code>, <code>film</code> and <code>shrink</code> also accept this page.</p>`,
+      markup`<p class="lede"><code>${formatReportCommand("replay", inputs)}</code> repeats this run in any directory. <code>trace</code>${inputs.isShrunk ? markup` and <code>film</code>` : markup`, <code>film</code> and <code>shrink</code>`} also accept this page.</p>`,
     needed.map(
       (each) =>
         markup`<p class="note" style="overflow-wrap:anywhere">This page does not contain <code>${each.name}</code> (SHA-256 ${each.sha256}). A replay needs your copy of it as <code>${each.flag} FILE</code>.</p>`,

@@ -119,6 +119,7 @@ function renderNextSteps(result: RunResult, inputs?: RecordedInputs): Markup | u
     .some((each) => each.verdict === "broken" && each.expected === "holds" && !each.isNumeric);
   const shrink =
     canShrink &&
+    !inputs?.isShrunk &&
     renderStep(format("shrink"), "finds the minimal set of requests and faults that still fails");
   const trace =
     traceFlags !== undefined &&
@@ -145,24 +146,30 @@ function findTraceFlags(result: RunResult): string | undefined {
 
 const eventFiles = ["history.jsonl", "history.txt", "trace.jsonl"];
 
-function renderFileList(isReportOnly: boolean): Markup {
+function renderFileList(isReportOnly: boolean, needsCode = false): Markup {
   const files = [...(isReportOnly ? [] : eventFiles), "results.json", "config.json"];
   const nextStep = isReportOnly
-    ? markup`<code>npx quorate replay FOLDER --write-files</code> adds the history and the trace.`
+    ? markup`<code>npx quorate replay FOLDER${needsCode && " --scenario FILE"} --write-files</code> adds the history and the trace.`
     : markup`<code>npx quorate export</code> converts them for Elle, Porcupine, Jepsen and ShiViz.`;
   return markup`<p class="small soft source">Files in the same folder as this page: ${files.map((name, index) => markup`${index > 0 && ", "}<a href="${name}">${name}</a>`)}. ${nextStep}</p>`;
 }
 
 /** Updates the page of a `--report-only` run after the history and the trace were added. */
 export const linkEventFiles = (page: string): string =>
-  page.replace(renderFileList(true).markup, () => renderFileList(false).markup);
+  [false, true].reduce(
+    (text, needsCode) =>
+      text.replace(renderFileList(true, needsCode).markup, () => renderFileList(false).markup),
+    page,
+  );
 
 /** Renders the details that identify this run. A report on the site has no files next to it. */
 export function renderRunFacts(
   result: RunResult,
   isReportOnly: boolean,
   hasFiles: boolean,
+  { needed = [] }: RecordedInputs = {},
 ): Markup {
+  const needsCode = needed.some(({ flag }) => flag === "--scenario");
   const rows: readonly (readonly [string, MarkupPart])[] = [
     ["seed", String(result.seed)],
     ["configuration", result.configHash],
@@ -173,7 +180,7 @@ export function renderRunFacts(
   ];
   return markup`<section id="run"><h2>This run</h2>
 <dl class="facts">${rows.map(([name, value]) => markup`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>
-${hasFiles && renderFileList(isReportOnly)}
+${hasFiles && renderFileList(isReportOnly, needsCode)}
 ${result.source !== "" && markup`<p class="small soft source">Source: ${result.source}.</p>`}</section>
 `;
 }

@@ -91,6 +91,7 @@ export const caseKeys = {
   deploymentKeys: false,
   label: true,
   merged: false,
+  isShrunk: false,
   modified: false,
 } as const;
 

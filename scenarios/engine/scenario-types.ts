@@ -65,6 +65,8 @@ export interface Case extends CaseSetup {
   readonly lateHeals?: readonly string[];
   /** The workload was replaced, so some checks may have no requests to examine. */
   readonly isUnderAnotherLoad?: true;
+  /** The requests and faults are those of a shrunk failure, so most checks have nothing to examine. */
+  readonly isShrunk?: true;
   /** The keys of a file that `system` was built from, in addition to its settings. */
   readonly deploymentKeys?: object;
   /** Set by `mergeIdenticalCases`: the name for readers, and the cases that this one stands for. */

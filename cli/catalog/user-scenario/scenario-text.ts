@@ -28,7 +28,7 @@ function rejectOtherFiles(text: string, path: string): void {
   const quoted = shellQuote(path);
   if (isObject(data) && data.tool === "quorate") {
     throw new UsageError(
-      `${path} is output of Quorate, not a scenario file: \`quorate replay ${quoted}\` repeats a stored run or a shrunk scenario`,
+      `${path} is output of Quorate, not a scenario file: \`quorate replay ${quoted}\` repeats a stored run or a shrunk scenario${data.is === "scenario" ? ", and `run` checks it once" : ""}`,
     );
   }
   if (Array.isArray(data))

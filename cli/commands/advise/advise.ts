@@ -165,6 +165,8 @@ async function readAdviceRequest(
     return { scenario, parameters, input, notes: [] };
   }
   const recorded = parseRunFile(run.text, displayPath(io, run.file)).run;
+  if (recorded.shrunk)
+    throw new UsageError(`${source} is the run of a shrunk file: expected a run with a workload`);
   const sources = { file: run.file, flags, followsPaths: !run.isReport };
   const { scenario, stored: parameters } = await rejectUnrepeatable(recorded, () =>
     loadStoredScenario(io, recorded, sources),

@@ -3,10 +3,11 @@ import { basename, dirname, join, resolve } from "node:path";
 import { isDbcop } from "../../../properties/checks/history-files/dbcop-binary.ts";
 import { FormatError } from "../../../properties/checks/history-files/format-error.ts";
 import { isLineDelimitedQuorateHistory } from "../../../properties/checks/history-files/quorate-history.ts";
-import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
 import { listFolder } from "../../files/temp-paths.ts";
 import { readInDetectedMode } from "../../files/text-file.ts";
 import { describeSystemError, UsageError } from "../../process/usage-error.ts";
+import { readMarker } from "../../run-store/output-markers.ts";
+import { formatStoredReplay } from "../../run-store/replay-command.ts";
 import { isFromAnotherRun } from "../../run-store/run-folder.ts";
 import { displayPath, isFolder, isReplayable } from "../../run-store/store.ts";
 import type { Io } from "../../terminal/io.ts";
@@ -63,9 +64,8 @@ function readWithUsageErrors<Content extends string | Uint8Array | Iterable<stri
 ): HistoryFile<Content> {
   const name = displayPath(io, path);
   if (basename(path) === historyNames[0] && !existsSync(path) && isReplayable(dirname(path))) {
-    const folder = shellQuote(displayPath(io, dirname(path)));
     throw new UsageError(
-      `${name} does not exist, as after a run with --report-only: write it with \`npx quorate replay ${folder} --write-files\``,
+      `${name} does not exist, as after a run with --report-only: write it with \`${formatWriteCommand(io, dirname(path))}\``,
     );
   }
   const toReadError = (error: unknown): UsageError =>
@@ -93,6 +93,11 @@ function readWithUsageErrors<Content extends string | Uint8Array | Iterable<stri
   }
 }
 
+function formatWriteCommand(io: Io, folder: string): string {
+  const scenario = String(readMarker(folder)?.scenario);
+  return `${formatStoredReplay(displayPath(io, folder), { scenario })} --write-files`;
+}
+
 /** History file names to look for in a folder: Quorate's, then Jepsen's three equivalent files. */
 const historyNames = ["history.jsonl", "history.edn", "history.txt", "jepsen.log"];
 
@@ -107,9 +112,8 @@ export function findHistoryPaths(io: Io, inputPath: string): readonly string[] {
     .map((name) => join(absolutePath, name))
     .find((path) => existsSync(path));
   if (found !== undefined && isFromAnotherRun(found)) {
-    const folder = shellQuote(displayPath(io, absolutePath));
     const other = isReplayable(absolutePath)
-      ? `, or write the run's history with \`npx quorate replay ${folder} --write-files\``
+      ? `, or write the run's history with \`${formatWriteCommand(io, absolutePath)}\``
       : "";
     throw new UsageError(
       `${displayPath(io, found)} does not belong to the latest result in its folder: specify the file itself${other}`,

@@ -34,8 +34,7 @@ test("no command loads the code that a stored file of any name refers to [needs 
     "trace got/least.json",
     "advise got/my-config.json",
   ];
-  const paths =
-    "got/x.mjs other/x.mjs into.mjs importer.mjs fuzz:got/x.mjs@dynamo";
+  const paths = "got/x.mjs other/x.mjs into.mjs importer.mjs fuzz:got/x.mjs@dynamo";
   for (const scenario of [...paths.split(" "), path("got/x.mjs")]) {
     for (const name of ["run.json", "CONFIG.JSON", "attachment", "my-config.json"])
       send(`got/${name}`, { scenario });

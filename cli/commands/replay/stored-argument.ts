@@ -7,16 +7,21 @@ import { resolveScenarioAlias } from "../../../scenarios/catalog/aliases.ts";
 import { isObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
 import { listScenarioFiles } from "../../catalog/catalog-files.ts";
 import { isFile } from "../../catalog/user-scenario/path.ts";
+import { tryReadText } from "../../files/folders.ts";
 import { UsageError } from "../../process/usage-error.ts";
 import { type ParsedRunFile, parseRunFile } from "../../run-store/run-file.ts";
-import { displayPath, readInputFile } from "../../run-store/store.ts";
+import { displayPath, type InputFile, readInputFile } from "../../run-store/store.ts";
 import type { Io } from "../../terminal/io.ts";
+import { isScenarioFile } from "../shrink/read-scenario-file.ts";
 import type { RunSources } from "./run-sources.ts";
 
 export type StoredArgument = ParsedRunFile & RunSources;
 
 export const scenarioOption = (): Option =>
-  new Option("--scenario <file>", "for a stored run: your copy of its code or scenario file");
+  new Option(
+    "--scenario <file>",
+    "for a stored run or a shrunk file: your copy of its code or scenario file",
+  );
 
 /**
  * Returns undefined if the command's argument is a scenario.
@@ -41,8 +46,11 @@ export function readStoredArgument(
 }
 
 /** @throws UsageError for an option that is not allowed with a stored run */
-export function rejectRunOptions(command: Command, allowed: readonly string[]): void {
-  const [name] = command.args;
+export function rejectRunOptions(
+  command: Command,
+  allowed: readonly string[],
+  name = command.args[0],
+): void {
   for (const option of command.options) {
     const key = option.attributeName();
     if (command.getOptionValueSource(key) !== "cli" || ["scenario", ...allowed].includes(key))
@@ -51,6 +59,15 @@ export function rejectRunOptions(command: Command, allowed: readonly string[]): 
       `${option.long} cannot be combined with ${name}: a stored run has its own seed, settings, workload and faults`,
     );
   }
+}
+
+/** Returns undefined if the argument is not a shrunk file. */
+export function readShrunkArgument(io: Io, name: string): InputFile | undefined {
+  const path = resolve(io.directory, name);
+  const text = /\.json$/i.test(name) ? tryReadText(path) : undefined;
+  return text !== undefined && isScenarioFile(text)
+    ? { file: path, text, isReport: false }
+    : undefined;
 }
 
 function isStoredRun(io: Io, name: string): boolean {

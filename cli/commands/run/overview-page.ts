@@ -74,7 +74,12 @@ export async function writeOverviewPage(
   writeOutput(io, files, pages, { replaces });
 }
 
-async function readScenarioFile(io: Io, { scenario }: RunRequest): Promise<OverviewRun["file"]> {
+async function readScenarioFile(
+  io: Io,
+  { scenario, parameters }: RunRequest,
+): Promise<OverviewRun["file"]> {
+  // The scenario's file does not have the requests and faults of a shrunk run.
+  if (parameters.shrunk) return undefined;
   const { content } = scenario.file ?? {};
   if (content) return { name: content.name.replace(/^.*[/\\]/s, ""), text: content.text };
   const text = isFile(scenario.name) ? undefined : await readCatalogText(io, scenario.name);

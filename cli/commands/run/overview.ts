@@ -18,7 +18,7 @@ import {
   removeIfEmpty,
   reserveFolder,
 } from "../../run-store/output-folder.ts";
-import { formatRunOptions } from "../../run-store/replay-command.ts";
+import { formatRunOptions, type RunParameters } from "../../run-store/replay-command.ts";
 import { noteOutdatedOverview } from "../../run-store/run-folder.ts";
 import { choosePage } from "../../run-store/single-page.ts";
 import { chooseFolder, displayPath, linkLatest } from "../../run-store/store.ts";
@@ -192,13 +192,14 @@ export function chooseOverviewFiles(io: Io, requests: readonly RunRequest[]) {
 function formatReplay(requests: readonly RunRequest[]): string {
   const { parameters, flags } = requests[0]!;
   // One command cannot give the files different seeds.
-  if (requests.some((each) => each.parameters.seed !== parameters.seed)) {
+  const formatSeed = ({ seed, shrunk }: RunParameters) => !shrunk && `--seed ${seed}`;
+  if (requests.some((each) => formatSeed(each.parameters) !== formatSeed(parameters))) {
     const suffix = flags.baseline ? " --baseline" : "";
     return requests.map((each) => formatRunCommand(each) + suffix).join("; ");
   }
   const names = requests.map(({ scenario }) => shellQuote(scenario.name));
   const options = [
-    `--seed ${parameters.seed}`,
+    formatSeed(parameters),
     formatRunOptions(parameters),
     ...listTargetArgs(flags),
     flags.baseline && "--baseline",

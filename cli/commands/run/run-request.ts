@@ -41,6 +41,7 @@ export interface RunFlags
     OutputFlags {
   readonly claims?: readonly string[];
   readonly jobs?: string;
+  readonly scenario?: string;
   readonly seed?: string;
   readonly seeds?: string;
   readonly set?: readonly string[];
@@ -78,6 +79,8 @@ export interface RunRequest {
   /** The prices for the bill. Absent if no bill was requested. */
   readonly prices?: RegionalPrices;
   readonly targets?: CapacityTargets;
+  /** The check that a shrunk file fails. The run proves nothing if the case no longer has it. */
+  readonly requiredCheck?: string;
   readonly flags: RunFlags;
 }
 
@@ -106,8 +109,7 @@ export function readRequest(
   const maxEvents = flags.maxEvents === undefined ? undefined : parseLimit(flags.maxEvents);
   const pct = flags.pct === undefined ? undefined : parseDepth(flags.pct);
   const scale = parseScale(flags);
-  parseJobs(flags.jobs);
-  if (flags.out === "") throw new UsageError("--out is empty: expected the path of a folder");
+  validateOutputFlags(flags);
   const prices = flags.prices === undefined ? defaultPrices : readPrices(io, flags.prices);
   const isBilled = flags.bill === true || flags.prices !== undefined;
   const targets = readTargets(flags);
@@ -153,6 +155,11 @@ export function readRequest(
     targets,
     flags,
   };
+}
+
+export function validateOutputFlags({ jobs, out }: RunFlags): void {
+  parseJobs(jobs);
+  if (out === "") throw new UsageError("--out is empty: expected the path of a folder");
 }
 
 /** Returns the length of the longest case's workload in µs, if `--for` limits it. */

@@ -4,6 +4,7 @@ import type { Scratch } from "../../../sim/kernel/scratch.ts";
 import { OwnCrash } from "../../process/own-crash.ts";
 import { UsageError } from "../../process/usage-error.ts";
 import type { Io } from "../../terminal/io.ts";
+import { validateCheckName } from "../shrink/replay-scenario.ts";
 import { type RunControl, runCases } from "./case-tasks.ts";
 import { findDifference } from "./determinism.ts";
 import { describeExtension, describeRunChanges } from "./run-changes.ts";
@@ -67,6 +68,8 @@ function planSeed(request: RunRequest, { seed, record, scratch, onProgress }: Se
     ...(scratch === undefined ? {} : { scratch }),
   };
   function complete(output: RunOutput): SeedRunResult {
+    if (request.requiredCheck !== undefined)
+      validateCheckName(scenario, output.recording.result.cases[0]!, request.requiredCheck);
     const difference = flags.checkDeterminism
       ? findDifference(scenario, options, output)
       : undefined;

@@ -24,12 +24,13 @@ import { chooseOverviewFiles, runOverview } from "./overview.ts";
 import { runClaims } from "./run-claims.ts";
 import { runOnce } from "./run-once.ts";
 import { type RunFlags, type RunRequest, readRequest } from "./run-request.ts";
+import { readShrunkRequests } from "./shrunk-request.ts";
 import { chooseFolderFor } from "./store-run.ts";
 
 /** `quorate run`: runs a scenario with one seed or a range of seeds, and checks the results. */
 export const runCommand: CommandFactory = (io, done) =>
   withRunOptions(createCommand(io, "run", "run a scenario, check it and write a report"))
-    .argument("[scenarios...]", "names from `quorate list`, or scenario files")
+    .argument("[scenarios...]", "names from `quorate list`, scenario files, or shrunk files")
     .usage("[options] <scenario>...")
     .addHelpText("after", examples)
     .action(async (names: readonly string[], parsed: ParsedFlags, command: Command) => {
@@ -121,6 +122,12 @@ const withAdvancedOptions = (command: Command): Command =>
     .optionsGroup("Advanced options:")
     .option("--workload <file>", "replay a recorded request log, or preset:<name>")
     .option("--scale <x>", "replay the log x times as fast; default 1")
+    .addOption(
+      new Option(
+        "--scenario <file>",
+        "for a shrunk file: your copy of its code or scenario file",
+      ).conflicts("claims"),
+    )
     .addOption(
       new Option(
         "--faults <which>",
@@ -216,8 +223,11 @@ async function runNamed(
 ): Promise<ExitCode> {
   choosePage(io, flags);
   // Only a run can show which metrics a user's code defines.
-  if (!names.some(isCodeFile)) rejectUnknownMetrics(flags.metrics, []);
-  if (await isFaultMatrix(io, names, flags))
+  if (!names.some(isCodeFile) && !isCodeFile(flags.scenario ?? ""))
+    rejectUnknownMetrics(flags.metrics, []);
+  const shrunk = await readShrunkRequests(io, names, flags, command);
+  const scenarioNames = names.filter((name) => !shrunk.has(name));
+  if (await isFaultMatrix(io, scenarioNames, flags))
     return (await import("../sweep/fault-matrix.ts")).runMatrix(
       io,
       names,
@@ -230,6 +240,10 @@ async function runNamed(
   let drawn: number | undefined;
   const withOneSeed = { ...io, drawSeed: () => (drawn ??= io.drawSeed()) };
   for (const name of names) {
+    if (shrunk.has(name)) {
+      requests.push(shrunk.get(name)!);
+      continue;
+    }
     const scenario = await findScenario(io, withSystemSuffix(name, flags), options);
     try {
       const runsFileSeeds = baseline !== undefined || isStudy(scenario, otherFlags);
@@ -245,7 +259,10 @@ async function runNamed(
   const [request, ...others] = requests;
   if (request === undefined) throw new UsageError(`run requires a scenario or --claims: ${usage}`);
   const scenarios = requests.map(({ scenario }) => scenario);
-  const isVaried = scenarios.some((each) => isStudy(each, otherFlags));
+  const study = scenarios.find((each) => !shrunk.has(each.name) && isStudy(each, otherFlags));
+  const isVaried = study !== undefined;
+  if (isVaried && shrunk.size > 0)
+    throw new UsageError(`${study.name} is a study, so run it separately from shrunk files`);
   const runEach = async () =>
     others.length > 0
       ? runOverview(io, requests)
@@ -270,8 +287,8 @@ async function runNamed(
     else chooseFolderFor(silent, request);
   }
   const studyFlags = flags.page ? { ...flags, report: false, page: undefined } : flags;
-  const study = { ...request, flags: studyFlags };
-  const code = await runCampaign(withoutOutput(io), study, seeds, scenarios);
+  const studyRequest = { ...request, flags: studyFlags };
+  const code = await runCampaign(withoutOutput(io), studyRequest, seeds, scenarios);
   return (await runEach()) || code;
 }
 

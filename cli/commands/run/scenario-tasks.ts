@@ -66,7 +66,10 @@ export async function* runScenarios(
   if (!hasCode) void io.askedToEnd().then(() => ending.abort());
   const interruption = hasCode ? undefined : ending.signal;
   // The threads go either to the scenarios or to the cases of one scenario at a time.
-  const isParallel = !hasCode && requests.every(canCopyWorkload) && !hasDominantScenario(sizes);
+  const isParallel =
+    !hasCode &&
+    requests.every((each) => canCopyWorkload(each) && !each.parameters.shrunk) &&
+    !hasDominantScenario(sizes);
   const own = requests.map((each) =>
     isParallel ? { ...each, flags: { ...flags, jobs: "1" } } : each,
   );

@@ -90,7 +90,7 @@ function describeRun(io: Io, request: RunRequest, output: RunOutput) {
     ...recording,
     result: shared.result,
     cases: recording.cases.map((each, index) => ({ ...each, result: shared.result.cases[index]! })),
-    inputs: { ...shared.inputs, runFile, needed },
+    inputs: { ...shared.inputs, runFile, needed, ...(run.shrunk && { isShrunk: true as const }) },
   };
   return { run, page };
 }

@@ -135,6 +135,7 @@ async function readTask(io: Io, name: string, flags: Flags, command: Command): P
     };
   }
   const { run } = stored;
+  if (run.shrunk) throw new UsageError(`cannot shrink ${name}: it is the run of a shrunk file`);
   if (run.workload !== undefined)
     throw new UsageError(`cannot shrink ${name}: shrink does not support a run with --workload`);
   noteOtherVersion(io, run);

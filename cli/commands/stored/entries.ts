@@ -45,7 +45,7 @@ function readRunEntry(folder: string, root: string): StoredEntry | undefined {
     const storedRun = parseRunFile(text, "config.json").run;
     return {
       kind: "run",
-      name: storedRun.scenario,
+      name: storedRun.shrunk?.from ?? storedRun.scenario,
       seeds: String(storedRun.seed),
       options: formatRunOptions(storedRun),
       paths: listInputPaths({ name: storedRun.scenario }, storedRun),

@@ -1,11 +1,11 @@
 /** The output of `quorate sweep` and `quorate fuzz`. */
 
-import { formatStoredReplay } from "../../run-store/replay-command.ts";
 import { join } from "node:path";
 import type { Study } from "../../../properties/results/study-result.ts";
 import type { Field } from "../../../reports/summary/layout.ts";
 import { countOf, countText, plainText } from "../../../sim/parts/text/number-text.ts";
 import { formatVersion, readVersion } from "../../process/version.ts";
+import { formatStoredReplay } from "../../run-store/replay-command.ts";
 import { displayPath } from "../../run-store/store.ts";
 import type { Io } from "../../terminal/io.ts";
 import type { TextLayout } from "../../terminal/layout.ts";

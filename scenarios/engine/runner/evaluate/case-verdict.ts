@@ -126,7 +126,11 @@ export function evaluateCase(scenarioCase: Case, evidence: CaseEvidence): CaseVe
     evidence.stopped === undefined && (evidence.hasClients === false || servedWorkload(evidence));
   const isUserCase = scenarioCase.expect.some((each) => each.isRequired);
   const fileInvariants = hasRun && isUserCase ? invariants : [];
-  const skippable = hasRun && change !== "none" ? rows : [...guarantees, ...fileInvariants];
+  // The requests of a shrunk failure are known to be enough for one, and a fix may reject them all.
+  const isShrunk =
+    scenarioCase.isShrunk && !evidence.stopped && isServing(evidence.history.operations);
+  const skippable =
+    isShrunk || (hasRun && change !== "none") ? rows : [...guarantees, ...fileInvariants];
   const isRequired = ({ name }: PropertyResult): boolean =>
     scenarioCase.expect.some((each) => each.isRequired && each.property.name === name);
   const needsResult = ({ name }: PropertyResult): boolean =>
@@ -175,6 +179,10 @@ function servedWorkload({ history: { operations }, randomFaults = 0 }: CaseEvide
   const isRelevant = operations.some(isLoadWrite) ? isLoadWrite : isLoad;
   return operations.some((each) => isRelevant(each) && isServed(each));
 }
+
+/** The final reads count, because a fault may block every other request. */
+const isServing = (operations: History["operations"]): boolean =>
+  operations.length === 0 || operations.some(isServed);
 
 export const createGuardResult = (name: string, statement: string, reason: string) =>
   toPropertyResult(

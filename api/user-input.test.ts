@@ -38,7 +38,7 @@ for (const name of coreScenarios)
     t.is(cases.length, topic.cases.length);
     for (const each of cases) t.is(each.faults.length, faults!.length, each.name);
     const drawn = schedules.map((it) => ({ ...topic, faults: it }));
-    t.notThrows(() => q.everyScenarioHolds(drawn, { runs: 1 }));
+    t.notThrows(() => q.everyScenarioHolds(drawn, { seed: 1, runs: 1 }));
   });
 
 test("under drawn faults, a topic still fails a requirement of the user [check]", (t) => {
@@ -47,7 +47,7 @@ test("under drawn faults, a topic still fails a requirement of the user [check]"
   const drawn = q
     .randomFaults(leaderElection)
     .map((faults) => ({ ...leaderElection, faults, cases }));
-  t.throws(() => q.everyScenarioHolds(drawn, { runs: 1, shrinkBudget: 0 }), {
+  t.throws(() => q.everyScenarioHolds(drawn, { seed: 1, runs: 1, shrinkBudget: 0 }), {
     instanceOf: q.CheckFailure,
   });
 });
@@ -73,7 +73,7 @@ const entryPoints: Record<string, (scenario: q.Scenario) => unknown> = {
   simulate: (it) => q.simulate(it),
   runScenario: (it) => q.runScenario(it, { seed: 1, mode: "fast", record: false }),
   everySeedHolds: (it) => q.everySeedHolds(it, { seeds: 1 }),
-  everyScenarioHolds: (it) => q.everyScenarioHolds(fc.constant(it), { runs: 1 }),
+  everyScenarioHolds: (it) => q.everyScenarioHolds(fc.constant(it), { seed: 1, runs: 1 }),
   study: (it) => q.study(it, { seeds: 1 }),
   fuzz: (it) => q.fuzz(it, { seeds: 1 }),
   compare: (it) =>
@@ -216,7 +216,7 @@ test("a search that fast-check's time limit ended says so", (t) => {
   const global = fc.readConfigureGlobal();
   fc.configureGlobal({ ...global, interruptAfterTimeLimit: 500 });
   try {
-    const search = () => q.everyScenarioHolds(fc.constant(small), { runs: 1e6 });
+    const search = () => q.everyScenarioHolds(fc.constant(small), { seed: 1, runs: 1e6 });
     t.regex(listWarnings(search), /interruptAfterTimeLimit ended the search after/);
   } finally {
     fc.configureGlobal(global);

@@ -8,6 +8,7 @@ export const cliArguments: readonly string[] = [
 ];
 
 /** The arguments that let a new Node process import our TypeScript sources. */
-export const loaderArguments: readonly string[] = ["seed-properties.js", "register.js"].flatMap(
-  (name) => ["--import", new URL(name, import.meta.url).href],
-);
+export const loaderArguments: readonly string[] = [
+  "--import",
+  new URL("register.js", import.meta.url).href,
+];

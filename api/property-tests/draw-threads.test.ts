@@ -5,7 +5,7 @@ import threads from "node:worker_threads";
 import test, { type ExecutionContext } from "ava";
 import fc from "fast-check";
 import { setProgressOutput } from "../../scenarios/engine/testing/progress.ts";
-import { everyScenarioHolds } from "../../scenarios/property-tests/every-scenario-holds.ts";
+import { everyScenarioHolds } from "../../scenarios/property-tests/fixed-seed.test-helper.ts";
 import type { GeneratedOptions } from "../../scenarios/property-tests/generated-options.ts";
 import { buildScenario } from "../../scenarios/scenario-file/build-scenario.ts";
 import { startThreads } from "./draw-threads.ts";

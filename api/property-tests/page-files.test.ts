@@ -8,13 +8,16 @@ import fc from "fast-check";
 import { parseHTML } from "linkedom";
 import { parse } from "yaml";
 import { checkBothLayouts, openBrowser, openPage } from "../../reports/browser.test-helper.ts";
+import { withFixedSeed } from "../../scenarios/property-tests/fixed-seed.test-helper.ts";
 import {
   buildScenario,
   CheckFailure,
-  everyScenarioHolds,
+  everyScenarioHolds as testProperty,
   everySeedHolds,
   simulate,
 } from "../index.ts";
+
+const everyScenarioHolds = withFixedSeed(testProperty);
 
 function createFolder(t: ExecutionContext): string {
   const folder = mkdtempSync(join(tmpdir(), "quorate-property-"));

@@ -13,7 +13,7 @@ import { InputError } from "../inputs/parsing.ts";
 import { buildScenario } from "../scenario-file/build-scenario.ts";
 import { parseScenario } from "../scenario-file/scenario-file.ts";
 import { fillInDuration } from "./duration.ts";
-import { everyScenarioHolds } from "./every-scenario-holds.ts";
+import { everyScenarioHolds } from "./fixed-seed.test-helper.ts";
 import type { GeneratedOptions } from "./generated-options.ts";
 
 const base = { systems: "dynamodb-partition", workload: { rate: "20/s", keys: 3 } };

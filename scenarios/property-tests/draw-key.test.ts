@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { defineHistoryCheck } from "../../properties/contracts/property.ts";
 import { buildScenario } from "../scenario-file/build-scenario.ts";
 import { DrawKeys } from "./draw-key.ts";
-import { everyScenarioHolds } from "./every-scenario-holds.ts";
+import { everyScenarioHolds } from "./fixed-seed.test-helper.ts";
 
 const description = { systems: "dynamodb-partition", workload: { rate: 40 }, duration: "300ms" };
 

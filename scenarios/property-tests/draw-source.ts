@@ -29,7 +29,7 @@ export class DrawSource {
   constructor(scenarios: Arbitrary<unknown>, options: GeneratedOptions) {
     const {
       runs = 50,
-      seed = 1,
+      seed = fc.readConfigureGlobal().seed ?? 1,
       path = "",
       checks = [],
       shrinkBudget = defaultShrinkBudget,

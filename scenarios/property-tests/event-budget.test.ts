@@ -11,7 +11,7 @@ import { CheckFailure } from "../engine/testing/check-failure.ts";
 import { simulate } from "../engine/testing/simulate.ts";
 import { buildDescription } from "../scenario-file/build-scenario.ts";
 import { parseScenario } from "../scenario-file/scenario-file.ts";
-import { everyScenarioHolds } from "./every-scenario-holds.ts";
+import { everyScenarioHolds } from "./fixed-seed.test-helper.ts";
 import type { GeneratedOptions } from "./generated-options.ts";
 
 const base = { systems: "dynamodb-partition", workload: { rate: 20 }, duration: "2s", seed: 1 };

@@ -7,7 +7,7 @@ import { ms } from "../../sim/kernel/time.ts";
 import { CheckFailure } from "../engine/testing/check-failure.ts";
 import { generatedScenarios } from "../engine/testing/generated-scenarios.ts";
 import { dynamodb } from "../systems/dynamodb.ts";
-import { everyScenarioHolds } from "./every-scenario-holds.ts";
+import { everyScenarioHolds } from "./fixed-seed.test-helper.ts";
 
 const of = (bug: string) =>
   generatedScenarios({

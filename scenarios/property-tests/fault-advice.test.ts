@@ -3,7 +3,7 @@
 import test from "ava";
 import fc from "fast-check";
 import { parse } from "yaml";
-import { everyScenarioHolds } from "./every-scenario-holds.ts";
+import { everyScenarioHolds } from "./fixed-seed.test-helper.ts";
 import type { GeneratedOptions } from "./generated-options.ts";
 
 const expect = { holds: ["acknowledged-writes-survive"] };

@@ -9,8 +9,8 @@ export interface GeneratedOptions extends PropertyPageOptions {
   /** The minimum number of different runs. Default 50. */
   readonly runs?: number;
   /**
-   * The fast-check seed. The default of 1 makes the test deterministic. Pass another seed to try
-   * other scenarios.
+   * The fast-check seed. Defaults to the seed of `fc.configureGlobal`, or else to 1, which makes the
+   * test deterministic.
    */
   readonly seed?: number;
   /** The fast-check path from a failure's replay line, which jumps to the failing scenario. */

@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { defineHistoryCheck } from "../../properties/contracts/property.ts";
 import { CheckFailure } from "../engine/testing/check-failure.ts";
 import { setProgressOutput } from "../engine/testing/progress.ts";
-import { everyScenarioHolds } from "./every-scenario-holds.ts";
+import { everyScenarioHolds } from "./fixed-seed.test-helper.ts";
 import type { GeneratedOptions } from "./generated-options.ts";
 import { compareValues, flatten } from "./shrink-step.ts";
 

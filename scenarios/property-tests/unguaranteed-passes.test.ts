@@ -5,7 +5,7 @@ import { CheckFailure } from "../engine/testing/check-failure.ts";
 import { simulate } from "../engine/testing/simulate.ts";
 import { buildScenario } from "../scenario-file/build-scenario.ts";
 import { parseScenario } from "../scenario-file/scenario-file.ts";
-import { everyScenarioHolds } from "./every-scenario-holds.ts";
+import { everyScenarioHolds } from "./fixed-seed.test-helper.ts";
 
 const fresh = { holds: "no-stale-reads" };
 const limit = (metric: string, max: unknown) => ({ metrics: { [metric]: { max } } });

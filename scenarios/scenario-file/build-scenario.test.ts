@@ -7,7 +7,7 @@ import { CheckFailure } from "../engine/testing/check-failure.ts";
 import { everySeedHolds } from "../engine/testing/every-seed-holds.ts";
 import { simulate } from "../engine/testing/simulate.ts";
 import { InputError } from "../inputs/parsing.ts";
-import { everyScenarioHolds } from "../property-tests/every-scenario-holds.ts";
+import { everyScenarioHolds } from "../property-tests/fixed-seed.test-helper.ts";
 import { study } from "../study/study.ts";
 import { buildScenario } from "./build-scenario.ts";
 import type { EntryError } from "./entry.ts";

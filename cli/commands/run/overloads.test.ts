@@ -57,7 +57,7 @@ test("a limit that cannot last is unknown in the library, unless the load is a j
   t.is((await study(scenario, { seeds: 1 })).verdict, "unknown");
   const message = /cannot last: GSI by-day .* A duration of 80s .* finite job/;
   t.throws(() => everySeedHolds(scenario, { seeds: 1 }), { message });
-  t.throws(() => everyScenarioHolds(fc.constant(gate), { runs: 1 }), { message });
+  t.throws(() => everyScenarioHolds(fc.constant(gate), { seed: 1, runs: 1 }), { message });
   const job = buildScenario({ ...gate, workload: { ...gate.workload, rate: "30/s:2s" } });
   t.is(simulate(job).verdict, "holds");
 });

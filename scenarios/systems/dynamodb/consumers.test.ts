@@ -227,16 +227,16 @@ const copies = (routes: readonly string[], idempotent: boolean) =>
 
 test("an idempotent copy matches its table under random faults and routes [slow]", (t) => {
   const routes = ["direct", "kinesis", "eventbridge", "sns", "fifo"];
-  t.notThrows(() => everyScenarioHolds(copies(routes, true), { runs: 30 }));
+  t.notThrows(() => everyScenarioHolds(copies(routes, true), { seed: 1, runs: 30 }));
 });
 
 test("any copy matches its table behind a FIFO topic [slow]", (t) => {
-  t.notThrows(() => everyScenarioHolds(copies(["fifo"], false), { runs: 20 }));
+  t.notThrows(() => everyScenarioHolds(copies(["fifo"], false), { seed: 1, runs: 20 }));
 });
 
 for (const via of ["kinesis", "eventbridge", "sns"])
   test(`a copy that is not idempotent has a wrong value behind ${via}`, (t) => {
-    const find = () => everyScenarioHolds(copies([via], false), { runs: 30 });
+    const find = () => everyScenarioHolds(copies([via], false), { seed: 1, runs: 30 });
     const { message } = t.throws(find, { instanceOf: CheckFailure });
     t.regex(message, /consumer lake has \d of 4 items wrong/);
     t.notRegex(message, /^ +- (\{ )?at:/m, "the shrunk file needs no fault");

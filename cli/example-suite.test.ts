@@ -15,13 +15,13 @@ const suite = read("docs/example/topics.ava.ts");
 
 /** Replaces AVA with a runner that prints the message of each false property. */
 const printFailures = `import assert from "node:assert/strict";
-const t = { log: console.log, notThrows() {}, is() {}, not() {} };
+const t = { log: console.log };
 t.throws = (work, { instanceOf }) => {
   let thrown;
   assert.throws(work, (error) => (thrown = error) instanceof instanceOf);
   return thrown;
 };
-const test = (_, body, ...values) => body(t, ...values);
+const test = (title, body, ...values) => title.startsWith("false: ") && body(t, ...values);
 test.macro = (body) => body;`;
 
 const toProgram = (source: string): string =>

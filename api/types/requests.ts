@@ -3,9 +3,7 @@
 export type {
   FaultPeriod,
   FinalState,
-  History,
   IsolatedSide,
-  Operation,
   OutageScopes,
   Outcome as OperationOutcome,
   PageRange,

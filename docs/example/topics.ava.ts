@@ -14,7 +14,8 @@ type Scenarios = fc.Arbitrary<ScenarioDescription>;
 const runs = 10;
 
 const holds = test.macro((t, scenarios: Scenarios) => {
-  t.notThrows(() => everyScenarioHolds(scenarios, { runs, title: t.title }));
+  everyScenarioHolds(scenarios, { runs, title: t.title });
+  t.pass();
 });
 
 /** Unlike `test.failing`, this needs a counterexample. An invalid draw does not satisfy it. */
@@ -140,7 +141,8 @@ const noInventedValues = defineHistoryCheck({
 test("even an eventual read invents no value", (t) => {
   const scenarios = withFaults({ systems: "dynamodb:eventual" }, [{ crash: "leader" }]);
   const checks = [noInventedValues];
-  t.notThrows(() => everyScenarioHolds(scenarios, { runs, checks, title: t.title }));
+  everyScenarioHolds(scenarios, { runs, checks, title: t.title });
+  t.pass();
 });
 
 // Determinism

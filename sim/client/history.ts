@@ -199,6 +199,7 @@ export const isPaged = ({ kind }: Pick<Operation, "kind">): boolean =>
 
 /** All operations of a run, in order of invocation. */
 export interface History {
+  /** One per attempt, so a request that was retried appears several times. */
   readonly operations: readonly Operation[];
   /** The periods in which the system promised progress during a fault, or why there are none. */
   readonly progress?: { readonly periods: readonly FaultPeriod[]; readonly reason?: string };

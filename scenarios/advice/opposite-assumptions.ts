@@ -26,7 +26,7 @@ import { type Planner, type PlanOptions, planCapacity } from "../capacity/plan/p
 import { hasAutoScaling } from "../capacity/plan/starting-capacity.ts";
 import { computeKeyShares } from "../capacity/plan/traffic/key-shares.ts";
 import { countKeysWithItems } from "../capacity/plan/traffic/workload-items.ts";
-import { listKeyAttributes } from "../engine/index-keys.ts";
+import { formatIndexKeys, listAssumedConstantKeys, listKeyAttributes } from "../engine/index-keys.ts";
 import { applyTableOverrides } from "../inputs/workload/table-overrides.ts";
 import { parseWorkloadFlags } from "../inputs/workload/workload-flag-parser.ts";
 import { defaultTarget, toUnits } from "./dimensions.ts";
@@ -96,7 +96,9 @@ export function testOppositeAssumptions(
   const ofService = opposeService(input, plan, isYes)
     .flatMap((opposite) => test(opposite))
     .filter(({ changesAnswer }) => changesAnswer);
-  otherOpposites.push(...ofService);
+  // Changing keys only add writes, and would raise the cost of nearly every on-demand table.
+  const ofKeys = isYes ? testAll(opposeConstantKeys).filter(({ changesAnswer }) => changesAnswer) : [];
+  otherOpposites.push(...ofKeys, ...ofService);
   if (isYes || ofThrottling.length < 2 || ofThrottling.some(({ changesAnswer }) => changesAnswer))
     return [...ofThrottling, ...otherOpposites];
   // Two defaults can each cause throttling, so that neither decides the answer alone.
@@ -271,6 +273,12 @@ function opposeIndexKeys({ table, overrides, config }: PlanInput, plan: Capacity
   ].join(",");
   const condition = `the GSI key ${index.partitionKey} has only ${statusValues} values`;
   return [{ assumption: "--attributes", condition, load: { attributes } }];
+}
+
+function opposeConstantKeys({ workload }: PlanInput): Opposite[] {
+  const names = listAssumedConstantKeys(workload);
+  const load = { sets: [...(workload.sets ?? []), ...names].join(",") };
+  return [{ assumption: "--sets", condition: `puts change ${formatIndexKeys(names)}`, load }];
 }
 
 function opposeStart({ table, metrics, log }: PlanInput, { limits }: CapacityPlan): Opposite[] {

@@ -242,7 +242,7 @@ const workloadRules: Record<string, KeyRule> = {
     when: (file) => hasAttribute(file)?.state && hasRequest(file, /^(put|add-one|delete)/),
   },
   "workload.sets": {
-    when: (file) => hasAttribute(file)?.state && hasRequest(file, /^add-one/),
+    when: (file) => hasAttribute(file)?.state && hasRequest(file, /^(add-one|put(?!-if-absent))/),
     chance: 0.5,
   },
   "workload.oldItem": {

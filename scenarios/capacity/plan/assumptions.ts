@@ -8,7 +8,7 @@ import { bytesText, countText, shareText } from "../../../sim/parts/text/number-
 import { sdks } from "../../../sim/systems/dynamodb/driver.ts";
 import { defaultBatchSize } from "../../../sim/systems/dynamodb/streams/consumer/batch-rules.ts";
 import { averageItemBytes, type DescribedTable } from "../../engine/described-table.ts";
-import { listKeyAttributes } from "../../engine/index-keys.ts";
+import { formatIndexKeys, listAssumedConstantKeys, listKeyAttributes } from "../../engine/index-keys.ts";
 import { hasOwnLength } from "../../engine/overrides/rate-schedule.ts";
 import type { WorkloadFlagValues } from "../../inputs/workload/workload-flag-parser.ts";
 import { describeValues } from "./index-entries.ts";
@@ -149,6 +149,8 @@ function listTableDefaults(
   const defaultedAttributes = (workload.attributes ?? []).filter(
     ({ name }) => !overrides.attributes?.some((each) => each.name === name),
   );
+  const isGenerated = (input.metrics ?? input.log) === undefined && !input.isPreset;
+  const constantKeys = isGenerated ? listAssumedConstantKeys(workload) : [];
   return [
     [
       described.capacity === undefined && !isProvisioned && flags.onDemand === undefined,
@@ -194,12 +196,18 @@ function listTableDefaults(
         "--attributes",
         values.kind === "instants"
           ? `Items expire ${values.from / 3_600} hours after they are written.`
-          : `The index key "${name}" has ${countText(count)} equally likely values, and an item keeps its value.`,
+          : `The index key "${name}" has ${countText(count)} equally likely values.`,
         values.kind === "instants"
           ? `expiry after ${values.from / 3_600} h`
           : `${countText(count)} values of "${name}"`,
       ];
     }),
+    [
+      constantKeys.length > 0,
+      "--sets",
+      `No put changes ${formatIndexKeys(constantKeys)}.`,
+      `no change of ${formatIndexKeys(constantKeys)}`,
+    ],
     [
       indexes.some(({ coverage }) => coverage === undefined),
       "--index-coverage",

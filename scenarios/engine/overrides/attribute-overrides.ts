@@ -14,7 +14,7 @@ export interface AttributeOverrides {
   readonly attributes?: readonly Pick<AttributeChoice, "name" | "values">[];
   /** Each write has a condition that these attributes equal one of their possible values. */
   readonly condition?: readonly string[];
-  /** Attributes that updates set. */
+  /** Attributes to which puts and updates give a new value. */
   readonly sets?: readonly string[];
   /** A failed conditional write returns the existing item. */
   readonly oldItem?: boolean;
@@ -46,7 +46,7 @@ export function applyAttributeOverrides(
       `attribute "${missing}" has no values: add it to --attributes, for example ${missing}=3`,
     );
   }
-  // An attribute that `stays` has a fixed value for each item, unless updates set it.
+  // An attribute that `stays` has a fixed value for each item, unless writes set it.
   const attributes: readonly AttributeChoice[] = [
     ...existing.map((each) => ({ ...each, ...overrides.find(({ name }) => name === each.name) })),
     ...added.map((each) => ({ ...each, stays: true, unindexed: true })),
@@ -67,7 +67,7 @@ const writeKinds: readonly MixKind[] = [
   "conditionalPut",
   "conditionalUpdate",
 ];
-const updateKinds: readonly MixKind[] = ["update", "conditionalUpdate"];
+const overwriteKinds: readonly MixKind[] = ["put", "conditionalPut", "update", "conditionalUpdate"];
 const conditionalKinds: readonly MixKind[] = ["putIfAbsent", "conditionalPut", "conditionalUpdate"];
 
 /** @throws RangeError if a condition or update option applies to no request in the workload */
@@ -88,8 +88,8 @@ export function rejectUnusedConditions(
       "--condition applies only to single-item writes: add one to --requests, such as put",
     );
   }
-  if (sets !== undefined && !includesAny(updateKinds)) {
-    throw new RangeError("--sets applies only to updates: add --requests add-one");
+  if (sets !== undefined && !includesAny(overwriteKinds)) {
+    throw new RangeError("--sets applies only to puts and updates: add put or add-one to --requests");
   }
   if (oldItem && condition === undefined && !includesAny(conditionalKinds)) {
     throw new RangeError(

@@ -115,7 +115,7 @@ export const workloadOptions = {
     summary: "the number of distinct values of each indexed attribute, such as state=3",
     details:
       "Values can have any distribution that keys can: `state=3,shop=zipf:0.99:1000`. For a GSI sort key that increases, such as a timestamp, use `updated_at=sequential:1e9`: `plan` then sends all writes of a GSI key to one partition, however often it splits. For the TTL attribute, give the time from a write to expiration: `until=1h`.",
-    default: "10,000 uniform values, and an item keeps its value; a TTL of one day",
+    default: "10,000 uniform values; a TTL of one day",
     parts: "mapping",
   },
   condition: {
@@ -133,9 +133,9 @@ export const workloadOptions = {
     examples: ["state"],
     parse: readNames,
     expected: "one or more attributes, such as state,owner",
-    summary: "other attributes that add-one requests set",
-    details: "Each gets a value from its distribution, so an item can move within a GSI.",
-    default: "None",
+    summary: "attributes that puts and add-one requests change",
+    details: "Each write draws a new value from the attribute's distribution. A change of an index key costs two index writes.",
+    default: "None: an item keeps its values",
     parts: "list",
   },
   oldItem: {

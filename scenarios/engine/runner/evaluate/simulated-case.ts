@@ -8,6 +8,7 @@ import type { SimulatedCase } from "../../../../properties/results/run-inputs.ts
 import { isRecorded, type Workload } from "../../../../sim/client/workload/workload.ts";
 import { hasName } from "../../../../sim/parts/settings/setting.ts";
 import { countOf, lengthText, plainText } from "../../../../sim/parts/text/number-text.ts";
+import { formatIndexKeys, listAssumedConstantKeys } from "../../index-keys.ts";
 import type { ClientGroup } from "../prepare/client-placement.ts";
 import type { PreparedCase } from "../prepare/prepare.ts";
 import { listReadLevels, usesDefaultReads } from "../prepare/read-preference.ts";
@@ -102,7 +103,12 @@ function listAssumptions({ chosen, assembled }: PreparedCase, choices: UserChoic
   const needsCache =
     assembled.schedule.some(({ kind }) => kind === "slow-disk") &&
     workloads.some((each) => listReadLevels(each).length > 0);
-  return [...(ofSystem ?? []), ...(needsCache ? ["reads from memory only"] : []), ...ofWorkload];
+  return [...(ofSystem ?? []), ...(needsCache ? ["reads from memory only"] : []), ...ofWorkload, ...describeConstantKeys(workloads)];
+}
+
+function describeConstantKeys(workloads: readonly Workload[]): readonly string[] {
+  const names = workloads.flatMap((each) => (isRecorded(each) ? [] : listAssumedConstantKeys(each)));
+  return names.length === 0 ? [] : [`no put changes ${formatIndexKeys([...new Set(names)])}`];
 }
 
 const readKinds = ["get", "query", "scan", "transactGet"];

@@ -12,9 +12,9 @@ import { withFixedSeed } from "../../scenarios/property-tests/fixed-seed.test-he
 import {
   buildScenario,
   CheckFailure,
-  everyScenarioHolds as testProperty,
   everySeedHolds,
   simulate,
+  everyScenarioHolds as testProperty,
 } from "../index.ts";
 
 const everyScenarioHolds = withFixedSeed(testProperty);

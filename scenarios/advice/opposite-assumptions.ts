@@ -26,7 +26,11 @@ import { type Planner, type PlanOptions, planCapacity } from "../capacity/plan/p
 import { hasAutoScaling } from "../capacity/plan/starting-capacity.ts";
 import { computeKeyShares } from "../capacity/plan/traffic/key-shares.ts";
 import { countKeysWithItems } from "../capacity/plan/traffic/workload-items.ts";
-import { formatIndexKeys, listAssumedConstantKeys, listKeyAttributes } from "../engine/index-keys.ts";
+import {
+  formatIndexKeys,
+  listAssumedConstantKeys,
+  listKeyAttributes,
+} from "../engine/index-keys.ts";
 import { applyTableOverrides } from "../inputs/workload/table-overrides.ts";
 import { parseWorkloadFlags } from "../inputs/workload/workload-flag-parser.ts";
 import { defaultTarget, toUnits } from "./dimensions.ts";
@@ -97,7 +101,9 @@ export function testOppositeAssumptions(
     .flatMap((opposite) => test(opposite))
     .filter(({ changesAnswer }) => changesAnswer);
   // Changing keys only add writes, and would raise the cost of nearly every on-demand table.
-  const ofKeys = isYes ? testAll(opposeConstantKeys).filter(({ changesAnswer }) => changesAnswer) : [];
+  const ofKeys = isYes
+    ? testAll(opposeConstantKeys).filter(({ changesAnswer }) => changesAnswer)
+    : [];
   otherOpposites.push(...ofKeys, ...ofService);
   if (isYes || ofThrottling.length < 2 || ofThrottling.some(({ changesAnswer }) => changesAnswer))
     return [...ofThrottling, ...otherOpposites];

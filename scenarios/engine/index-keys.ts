@@ -1,11 +1,11 @@
 /** The keys of a table's indexes, and the attributes that items need for them on any database. */
 
-import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
 import type { AttributeChoice, RelativeTimeRange } from "../../sim/client/workload/attributes.ts";
 import { type KeyChoice, prefixed, uniformKeys } from "../../sim/client/workload/keys.ts";
 import type { IndexQueries } from "../../sim/client/workload/page-choice.ts";
 import { isGeneratedSortKey } from "../../sim/client/workload/sort-keys.ts";
 import type { DrawnWorkload } from "../../sim/client/workload/workload.ts";
+import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
 import type { DeployedIndex, DescribedTable } from "./described-table.ts";
 
 /** `tableKeys` is present if the index has one of the table's key attributes as a key. */
@@ -82,11 +82,15 @@ export function buildItemAttributes({
 export function listAssumedConstantKeys({ attributes = [], mix, keys, sort }: DrawnWorkload) {
   const hasPuts = mix.put > 0 || Boolean(mix.conditionalPut);
   if (!hasPuts || isGeneratedSortKey(sort) || createsKeys(keys)) return [];
-  return attributes.filter(({ stays, onEveryItem }) => stays && onEveryItem).map(({ name }) => name);
+  return attributes
+    .filter(({ stays, onEveryItem }) => stays && onEveryItem)
+    .map(({ name }) => name);
 }
 
 const createsKeys = (keys: KeyChoice): boolean =>
-  keys.kind === "prefixed" || keys.kind === "sharded" ? createsKeys(keys.keys) : keys.kind === "latest";
+  keys.kind === "prefixed" || keys.kind === "sharded"
+    ? createsKeys(keys.keys)
+    : keys.kind === "latest";
 
 export const formatIndexKeys = (names: readonly string[]): string =>
   `the index key${names.length === 1 ? "" : "s"} ${joinWithAnd(names)}`;

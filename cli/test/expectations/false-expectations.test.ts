@@ -168,7 +168,8 @@ const runners: Record<string, [string[], string | Call]> = {
   ],
   everyScenarioHolds: [
     ["none"],
-    (q, scenario) => q.everyScenarioHolds(fc.constant(scenario), { seed: 1, runs: 1, shrinkBudget: 0 }),
+    (q, scenario) =>
+      q.everyScenarioHolds(fc.constant(scenario), { seed: 1, runs: 1, shrinkBudget: 0 }),
   ],
 };
 

@@ -8,7 +8,11 @@ import { bytesText, countText, shareText } from "../../../sim/parts/text/number-
 import { sdks } from "../../../sim/systems/dynamodb/driver.ts";
 import { defaultBatchSize } from "../../../sim/systems/dynamodb/streams/consumer/batch-rules.ts";
 import { averageItemBytes, type DescribedTable } from "../../engine/described-table.ts";
-import { formatIndexKeys, listAssumedConstantKeys, listKeyAttributes } from "../../engine/index-keys.ts";
+import {
+  formatIndexKeys,
+  listAssumedConstantKeys,
+  listKeyAttributes,
+} from "../../engine/index-keys.ts";
 import { hasOwnLength } from "../../engine/overrides/rate-schedule.ts";
 import type { WorkloadFlagValues } from "../../inputs/workload/workload-flag-parser.ts";
 import { describeValues } from "./index-entries.ts";

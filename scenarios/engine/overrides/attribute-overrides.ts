@@ -89,7 +89,9 @@ export function rejectUnusedConditions(
     );
   }
   if (sets !== undefined && !includesAny(overwriteKinds)) {
-    throw new RangeError("--sets applies only to puts and updates: add put or add-one to --requests");
+    throw new RangeError(
+      "--sets applies only to puts and updates: add put or add-one to --requests",
+    );
   }
   if (oldItem && condition === undefined && !includesAny(conditionalKinds)) {
     throw new RangeError(

@@ -82,7 +82,10 @@ function findObstacle(
     // A declared table's sort key can be dropped, but not one that the workload itself requests.
     "sort keys": sort !== undefined && isImplicit,
     "conditions, updates or filters on attributes":
-      requires ?? (mix.update || mix.conditionalUpdate ? sets : undefined) ?? returnsOld ?? (queries ?? scans)?.filterBy,
+      requires ??
+      (mix.update || mix.conditionalUpdate ? sets : undefined) ??
+      returnsOld ??
+      (queries ?? scans)?.filterBy,
     // CQL can only add to a counter column, and cannot add to any other column.
     "puts to an atomic counter": mix.update && (mix.increment || mix.conditionalIncrement),
     transactions: mix.transactGet || mix.transactWrite,

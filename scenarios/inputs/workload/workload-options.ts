@@ -134,7 +134,8 @@ export const workloadOptions = {
     parse: readNames,
     expected: "one or more attributes, such as state,owner",
     summary: "attributes that puts and add-one requests change",
-    details: "Each write draws a new value from the attribute's distribution. A change of an index key costs two index writes.",
+    details:
+      "Each write draws a new value from the attribute's distribution. A change of an index key costs two index writes.",
     default: "None: an item keeps its values",
     parts: "list",
   },

@@ -103,11 +103,18 @@ function listAssumptions({ chosen, assembled }: PreparedCase, choices: UserChoic
   const needsCache =
     assembled.schedule.some(({ kind }) => kind === "slow-disk") &&
     workloads.some((each) => listReadLevels(each).length > 0);
-  return [...(ofSystem ?? []), ...(needsCache ? ["reads from memory only"] : []), ...ofWorkload, ...describeConstantKeys(workloads)];
+  return [
+    ...(ofSystem ?? []),
+    ...(needsCache ? ["reads from memory only"] : []),
+    ...ofWorkload,
+    ...describeConstantKeys(workloads),
+  ];
 }
 
 function describeConstantKeys(workloads: readonly Workload[]): readonly string[] {
-  const names = workloads.flatMap((each) => (isRecorded(each) ? [] : listAssumedConstantKeys(each)));
+  const names = workloads.flatMap((each) =>
+    isRecorded(each) ? [] : listAssumedConstantKeys(each),
+  );
   return names.length === 0 ? [] : [`no put changes ${formatIndexKeys([...new Set(names)])}`];
 }
 

@@ -46,7 +46,7 @@ test("the headline says that inserts would overload a KEYS_ONLY index", async (t
   const file = tableFile(createTable("KEYS_ONLY", 5));
   const { headline, json } = await plan(t, line, file);
   const [, flags] =
-    /^answer: Yes\..* If every put is an insert \((.*)\), the answer is no, with 9\d/.exec(
+    /^answer: Yes\..* If every put is an insert \((.*?)\), the answer is no, with 9\d/.exec(
       headline,
     ) ?? [];
   // Each insert costs one index write, and the GSI serves 5 of 100.

@@ -157,11 +157,13 @@ const listOpposites = (table: Partial<DescribedTable>, flags: Flags) => {
 
 test("the opposite of inserts is overwrites, and the other way around", (t) => {
   const list = (flags: Flags) => listOpposites(underprovisioned, { writes: "1", ...flags });
-  t.deepEqual(list({}), [{ keys: "latest" }]);
+  // An overwrite also reaches the index if it changes the index key.
+  const newIndexKey = { sets: "customer" };
+  t.deepEqual(list({}), [{ keys: "latest" }, newIndexKey]);
   t.deepEqual(list({ keys: "1M" }), [{ items: "1000000" }]);
   t.deepEqual(list({ keys: "1G" }), [{ stored: "932GB" }]);
-  t.deepEqual(list({ keys: "1G", stored: "1TB" }), [{ items: "0" }]);
-  t.deepEqual(list({ keys: "sequential:20k" }), [{ items: "0" }]);
+  t.deepEqual(list({ keys: "1G", stored: "1TB" }), [{ items: "0" }, newIndexKey]);
+  t.deepEqual(list({ keys: "sequential:20k" }), [{ items: "0" }, newIndexKey]);
   t.deepEqual(list({ keys: "1G", items: "0" }), []);
   t.deepEqual(listOpposites({}, { writes: "1", keys: "1G" }), []);
 });

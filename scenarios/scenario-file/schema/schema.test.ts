@@ -68,8 +68,8 @@ test("the manual shows the examples as they are, and its other files are valid",
   for (const [, path, text = ""] of blocks) {
     const value = parse(text);
     const keys = Array.isArray(value) ? { faults: value } : value;
-    // One file shows an error, and the other is a workflow of GitHub Actions.
-    const isScenario = !/^# (typo\.yaml|quorate\.yml)\n/.test(text);
+    // One file shows an error, and the others are workflows of GitHub Actions.
+    const isScenario = !/^# (typo\.yaml|\w+\.yml)\n/.test(text);
     t.is(validate({ systems: "cassandra", ...keys }), isScenario, text);
     if (path !== undefined)
       t.is(readFileSync(new URL(path, docs), "utf8").replace(/^.*\n/, ""), text);

@@ -101,7 +101,7 @@ faults: [{ at: 1s, isolate: leader-zone, for: 3s }]
 duration: 6s`;
   const expiry = (await record(file, 1)).postures.find(({ as }) => as === "lease over")!;
   const { film, postures, result } = await record(file, 1, { bug: "read-without-lease" });
-  const isLinearizability = (name = "") => name.startsWith("linearizable");
+  const isLinearizability = (name = "") => name.endsWith("linearizable");
   t.is(
     result.properties.filter((it) => isLinearizability(it.name) && it.verdict === "broken").length,
     2,

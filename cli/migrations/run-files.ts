@@ -1,6 +1,7 @@
 /** Converts the `config.json` and the shrunk files of earlier releases. */
 
 import { noImpact, warnIgnored } from "../../scenarios/inputs/tables/notes.ts";
+import type { WorkloadFlagValues } from "../../scenarios/inputs/workload/workload-flag-parser.ts";
 import type { UserTable } from "../tables/stored-table.ts";
 import { isWrittenBefore, type Versioned, withReleaseCommit } from "./releases.ts";
 import {
@@ -10,10 +11,12 @@ import {
   migrateScenarioName,
   renameLimitedMetrics,
 } from "./stored-names.ts";
+import { findOldStart } from "./table-start.ts";
 
 interface StoredFile extends Versioned {
   readonly scenario: string;
   readonly table?: UserTable;
+  readonly load?: WorkloadFlagValues;
   readonly changes?: Readonly<Record<string, string>>;
   readonly inputs?: { readonly text?: string };
 }
@@ -60,9 +63,15 @@ const migrateSharedFields = <File extends StoredFile>(file: File): File => ({
   ...(file.inputs?.text && {
     inputs: { ...file.inputs, text: renameLimitedMetrics(file.inputs.text) },
   }),
+  ...writeOutStart(file),
   ...(file.version === "0.1.0" && { hasStateFingerprint: true }),
   ...(file.table && isWrittenBefore(file, "0.4.0") && { table: restoreWarnings(file.table) }),
 });
+
+function writeOutStart({ scenario, table, load }: StoredFile) {
+  const start = scenario === "my-table" && findOldStart(table?.described ?? {}, load);
+  return start && { load: { ...load, start } };
+}
 
 /** Releases up to 0.3.0 stored only the sentences, and warned about those with this wording. */
 const storedWarning = /^Ignored .*(?:auto scaling|resource|module|\.tf)|legacy global table/;

@@ -1,5 +1,6 @@
 import type { PlanDemand } from "../../scenarios/capacity/plan/options.ts";
 import { withStartingCapacity } from "../../scenarios/capacity/plan/starting-capacity.ts";
+import { restartTables } from "../../scenarios/capacity/table-capacity.ts";
 import { coreScenarios } from "../../scenarios/catalog/core-scenarios.ts";
 import { pathListers } from "../../scenarios/engine/overrides/edit-scenario.ts";
 import { removeFaults, replaceFaults } from "../../scenarios/engine/overrides/fault-replacement.ts";
@@ -112,6 +113,9 @@ function applyOptions(
       applyWorkloadOverrides(current, overrides.load, suggestScenario(scenario, load!)),
     );
   if (workload !== undefined) current = prepareForOtherWorkload(current);
+  // A scenario that is built for the user's table already has the start of its new workload.
+  if (scenario.about === undefined && (hasAny(overrides.load) || recorded))
+    current = restartTables(current, recorded);
   if (schedule?.from === noFaults.from && schedule.faults.length === 0)
     current = removeFaults(current);
   else if (schedule !== undefined)

@@ -10,6 +10,7 @@ import {
   shareText,
 } from "../../sim/parts/text/number-text.ts";
 import { shellQuote } from "../../sim/parts/text/shell-quote.ts";
+import { describeOverload, nameReserve } from "../outcome/load-text.ts";
 import { describeThrottling, formatUnits } from "../outcome/throttling-text.ts";
 import {
   type CapacityAnswer,
@@ -320,7 +321,16 @@ export function listUnmodeled(
     ((isServed && isThrottled(complete, targets.maxThrottled ?? 0)) ||
       (exceedsMaxCost(complete, targets) && !exceedsMaxCost(plan, targets)) ||
       (complete.consumerFallsBehind && plan.stream?.fallsBehindAt === undefined));
-  return linesMatter ? [...unmodeled, describeSkippedCount(complete.lines)] : unmodeled;
+  const hidden = plan.hiddenOverloads?.find(
+    ({ demand, supply }) => isServed && 1 - supply / demand > (targets.maxThrottled ?? 0),
+  );
+  return [
+    ...unmodeled,
+    ...(linesMatter ? [describeSkippedCount(complete.lines)] : []),
+    ...(hidden
+      ? [`the rest of a load that relies on ${nameReserve(hidden)} (${describeOverload(hidden)})`]
+      : []),
+  ];
 }
 
 export const describePlacementRisk = (share: number): string =>

@@ -4,10 +4,12 @@ import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
 import type { Duration } from "../../sim/kernel/time.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { formatDuration } from "../../sim/parts/text/duration-text.ts";
+import type { Overload } from "../results/case-facts.ts";
 import { getCaseLabel } from "../results/lead.ts";
 import type { CaseResult } from "../results/run-result.ts";
 import type { SeedEvidence } from "../results/study-result.ts";
 import type { UncheckedExpectation, Verdict } from "../results/verdict.ts";
+import { describeOverload, nameReserve } from "./load-text.ts";
 
 /** Returns sentences that each start with a space, to follow the text of a verdict. */
 export const describeUnchecked = (unchecked: readonly UncheckedExpectation[] = []): string =>
@@ -43,8 +45,13 @@ function describeTemporaryPasses(limits: readonly UncheckedExpectation[]): strin
   ).join("");
 }
 
+const jobAdvice = "If the load ends, write it as a finite job, such as rate: 30/s:20s";
+
 const advise = (duration: number, object: string): string =>
-  `A duration of ${formatDuration(duration as Duration)} would break ${object}. If the load ends, write it as a finite job, such as rate: 30/s:20s`;
+  `A duration of ${formatDuration(duration as Duration)} would break ${object}. ${jobAdvice}`;
+
+export const explainHiddenOverload = (overload: Overload): string =>
+  `it was met only through ${nameReserve(overload)}: ${describeOverload(overload)}. Use a longer duration to see whether it lasts. ${jobAdvice}`;
 
 /** The reason for the verdict "unknown" of a limit that cannot last. */
 export const explainTemporaryPass = ({ reason, steadyState }: UncheckedExpectation): string =>

@@ -71,7 +71,9 @@ export function testOppositeAssumptions(
       plan.recordedThrottling?.some(({ cause }) => cause === "partition");
     const throttling = isRecorded ? plan : oppositePlan;
     const { throttledShare } = throttling;
-    const changesAnswer = isNo(formatPlanAnswer(throttling, targets)) === isYes;
+    // An overload that burst capacity only hides does not turn a No into a Yes.
+    const isHidden = !isYes && throttling.hiddenOverloads !== undefined;
+    const changesAnswer = !isHidden && isNo(formatPlanAnswer(throttling, targets)) === isYes;
     const changesCost =
       differs(monthlyCost, plan.monthlyCost) ||
       differs(month12Cost ?? monthlyCost, plan.month12Cost ?? plan.monthlyCost);
@@ -287,17 +289,30 @@ function opposeConstantKeys({ workload }: PlanInput): Opposite[] {
   return [{ assumption: "--sets", condition: `puts change ${formatIndexKeys(names)}`, load }];
 }
 
-function opposeStart({ table, metrics, log }: PlanInput, { limits }: CapacityPlan): Opposite[] {
+function opposeStart(
+  { table, metrics, log, ending }: PlanInput,
+  { limits, resources }: CapacityPlan,
+): Opposite[] {
   const assumption = "--start";
-  if (hasAutoScaling(table)) {
-    // A table whose traffic was recorded is not new.
-    const isRecorded = (metrics ?? log) !== undefined;
-    return isRecorded
-      ? []
-      : [{ assumption, condition: "auto scaling starts at its minimum", load: { start: "new" } }];
+  const [isScaled, isThrottled] = [hasAutoScaling(table), limits.length > 0];
+  // A table whose traffic was recorded is not new.
+  const isRecorded = (metrics ?? log) !== undefined;
+  const savesBurst = isRecorded || ending === "job" || ending === "endless";
+  const exceedsCapacity = resources
+    .flatMap(({ read, write }) => [read, write])
+    .some(({ requested, provisioned }) => provisioned?.some((units, at) => requested[at]! > units));
+  const opposites: Opposite[] = [];
+  if (isThrottled && !(isScaled && savesBurst)) {
+    const condition = "the table starts with full burst capacity";
+    opposites.push({ assumption, condition, load: { start: "in-service" } });
   }
-  const condition = "the table starts with full burst capacity";
-  return limits.length === 0 ? [] : [{ assumption, condition, load: { start: "in-service" } }];
+  if (!isRecorded && (isScaled || (savesBurst && exceedsCapacity && !isThrottled))) {
+    const condition = isScaled
+      ? "auto scaling starts at its minimum"
+      : "the table starts without burst capacity";
+    opposites.push({ assumption, condition, load: { start: "new" } });
+  }
+  return opposites;
 }
 
 /** Queries and scans read more as the table fills, so the first day can be the lightest. */

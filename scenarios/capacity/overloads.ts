@@ -1,25 +1,26 @@
 /** Finds what could not sustain the final load of a case, by planning a day of it. */
 
+import type { CaseFacts, Overload } from "../../properties/results/case-facts.ts";
 import { getIncrementWeight, type Mix } from "../../sim/client/workload/mix.ts";
 import type { CapacityOptions, CaseDemand, Outlook } from "../engine/case-demand.ts";
-import { hasEndlessRate } from "../engine/overrides/rate-schedule.ts";
 import { onePartitionPeaks } from "../engine/runner/prepare/previous-peak.ts";
 import { listMissingValues } from "../engine/unresolved-values.ts";
 import { continueLastRate, planOnce } from "./case-plan.ts";
 import { forecastLimit } from "./limit-forecast.ts";
 import { computeSustainedShare, type LastingLoad } from "./metric-forecast.ts";
+import { findDemandEnding, findObstacle } from "./plan/demand.ts";
 import { selectShortages } from "./plan/shortages.ts";
+import { readsRanges } from "./plan/starting-capacity.ts";
 
 /** Returns undefined if nothing is overloaded, or if no plan can tell. */
 export function findOverloads(demand: CaseDemand, options: CapacityOptions): Outlook | undefined {
-  if (options.workload || !isEndless(demand) || fitsOnePartition(demand)) return undefined;
+  if (options.workload || findDemandEnding(demand) !== "endless" || fitsOnePartition(demand))
+    return undefined;
   const continued = continueLastRate(omitReadBacks(demand));
   const { plan, trajectory } = planOnce(continued, options);
   if (plan instanceof Error || plan.isTableUnresolved || plan.length <= demand.length)
     return undefined;
   const workloads = demand.groups.flatMap(({ workload }) => ("mix" in workload ? workload : []));
-  // After a day of inserts, a query or scan costs far more than it does in the run.
-  const readsRanges = workloads.some(({ mix }) => mix.query || mix.scan);
   // Each consumer has its own plan, so that an overload can name it.
   const consumers = demand.table.reader ? undefined : demand.table.consumers;
   const streams = listMissingValues(demand.table, { reads: false, writes: true }, ["stream"])[0]
@@ -31,7 +32,7 @@ export function findOverloads(demand: CaseDemand, options: CapacityOptions): Out
       : (worstShard ?? []),
   );
   const shortages = [
-    ...trajectory.shortages.filter(({ unit }) => !readsRanges || unit !== "RCU"),
+    ...trajectory.shortages.filter(({ unit }) => !workloads.some(readsRanges) || unit !== "RCU"),
     ...selectShortages(shards),
   ];
   if (shortages.length === 0) return undefined;
@@ -52,20 +53,43 @@ export function findOverloads(demand: CaseDemand, options: CapacityOptions): Out
   };
 }
 
+/** Lists the demand above the capacity that the run served, and that `findOverloads` cannot report. */
+export function findHiddenOverloads(
+  demand: CaseDemand,
+  options: CapacityOptions,
+  { bursts = [] }: CaseFacts,
+): readonly Overload[] {
+  const ending = options.workload ? "open" : findDemandEnding(demand);
+  // The requests of a shrunk run are a finite job too.
+  const isScripted = !options.workload && !demand.groups.some(({ workload }) => "mix" in workload);
+  if (ending === "job" || isScripted || demand.table.isImplicit) return [];
+  const observed = bursts
+    .filter(({ limit }) => limit === "table")
+    .map(
+      ({ access, capacity, demand: units }): Overload => ({
+        kind: "table",
+        resource: `table ${demand.table.name}`,
+        unit: access === "read" ? "RCU" : "WCU",
+        demand: Math.round(units),
+        supply: capacity,
+      }),
+    );
+  const planned = ending === "endless" ? omitReadBacks(demand) : demand;
+  const { plan } = planOnce(planned, options);
+  if (plan instanceof Error || (!options.workload && planned.groups.some(findObstacle)))
+    return observed;
+  if (ending !== "endless") return plan.hiddenOverloads ?? [];
+  const hasUnplannedReads = demand.groups.some(
+    ({ workload }) => "mix" in workload && (workload.readBack || readsRanges(workload)),
+  );
+  return observed.filter(({ unit }) => hasUnplannedReads && unit === "RCU");
+}
+
 function computeIncrementShare(mix: Mix): number {
   const { get, query = 0, scan = 0, transactGet = 0 } = mix;
   const total = Object.values(mix).reduce((sum, weight = 0) => sum + weight, 0);
   return (
     getIncrementWeight(mix) && getIncrementWeight(mix) / (total - get - query - scan - transactGet)
-  );
-}
-
-/** A job, a cycle, a request log and a closed loop have no final rate that could continue. */
-function isEndless({ groups }: CaseDemand): boolean {
-  const last = groups.filter(({ until }) => until === Number.POSITIVE_INFINITY);
-  return (
-    last.length > 0 &&
-    last.every(({ workload: { arrivals } }) => arrivals.kind === "open" && hasEndlessRate(arrivals))
   );
 }
 

@@ -30,14 +30,14 @@ test("a table of 5 RCU throttles scans", (t) => {
   t.true(metrics.scanPages! <= 6);
 });
 
-test("a table in service starts with burst capacity, and so does one with auto scaling", (t) => {
+test("a table in service starts with burst capacity, but auto scaling gives an overload none", (t) => {
   const load = { writes: 1, rate: perSecond(100), keys: keys(5) };
   const served = (table: Parameters<typeof runTable>[1]) =>
     runTable(t, table, load).metrics.requestsServed!;
   const capacity = provisioned(5);
   const scaled = { ...capacity, scaling: { write: { least: 5, most: 10 } } };
   t.is(served({ capacity, start: "in-service" }), 1);
-  t.is(served({ capacity: scaled }), 1);
+  t.true(served({ capacity: scaled }) < 0.5);
   t.true(served({ capacity: scaled, start: "new" }) < 0.5);
 });
 

@@ -24,7 +24,8 @@ export interface DescribedTable {
   readonly region?: string;
   /**
    * How the workload finds the table: "new" at its minimum capacity and without burst capacity, or
-   * "in-service" with the capacity and burst capacity that its first rate would have left.
+   * "in-service" scaled to its first rate and with full burst capacity. By default, it is scaled to
+   * that rate, and has the burst capacity that the rate would have left.
    */
   readonly start?: "new" | "in-service";
   /** Sentences about the parts of the definition that were ignored or assumed. */
@@ -68,6 +69,8 @@ export interface DeployedTable extends DescribedTable {
   readonly partitions?: number;
   /** Requests to other databases name the table too, so items have the same names everywhere. */
   readonly prefixKeys?: true;
+  /** A flag changed the start of the table after its system was built. */
+  readonly isRestarted?: true;
   /** The user described no table, so this one is as large as the workload needs. */
   readonly isImplicit?: true;
   /** The options that the file's workload omits, with their defaults. `--workload` replaces them. */
@@ -110,6 +113,8 @@ export interface DescribedCapacity {
   readonly write?: number;
   /** Auto scaling limits, for provisioned mode. */
   readonly scaling?: { readonly read?: DescribedScaling; readonly write?: DescribedScaling };
+  /** Whether a table without `start` has burst capacity. It follows from the workload. */
+  readonly savedBurst?: { readonly read: boolean; readonly write: boolean } | undefined;
   /** Warm throughput: the rate that a pre-warmed or previously busy table can serve immediately. */
   readonly warmRead?: number;
   readonly warmWrite?: number;
@@ -218,6 +223,7 @@ const capacityKeys: OptionKeys<DescribedCapacity> = {
   mode: true,
   read: true,
   write: true,
+  savedBurst: false,
   warmRead: true,
   warmWrite: true,
   maxRead: true,

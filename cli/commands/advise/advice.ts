@@ -107,7 +107,7 @@ function listUnmodeledInAdvice({ options, plan, advice }: CasePlan & { advice: C
   const { unmodeled = [] } = plan;
   return recommended instanceof Error
     ? unmodeled
-    : listUnmodeled({ ...recommended, unmodeled }, { maxThrottled });
+    : listUnmodeled({ ...recommended, unmodeled, hiddenOverloads: [] }, { maxThrottled });
 }
 
 function addCommands(

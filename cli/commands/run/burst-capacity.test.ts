@@ -39,3 +39,23 @@ test("a load above a table's provisioned capacity names that limit [slow]", asyn
   const { text } = await run(t, file, "--seed 1 --no-report");
   t.regex(text, /relied on burst capacity \(about \d+ WCU exceeded table \S+ limit of 10 WCU\)/);
 });
+
+test("flags that change the rate change the start of the table, in run and in plan [slow]", async (t) => {
+  const { type, directory } = createTestCli(t);
+  const spike = "2/s:1s,20/s:3s,2/s:1s";
+  for (const [name, rate] of Object.entries({ "spike.yaml": spike, "job.yaml": "20/s:5s" })) {
+    const workload = { rate, writes: 1, keys: 100, itemBytes: "5KB", items: 0, retries: false };
+    const file = { systems: "dynamodb:strong", table: { wcu: 50 }, workload };
+    writeFileSync(join(directory, name), JSON.stringify(file));
+  }
+  for (const [line, code] of [
+    ["spike.yaml", 0],
+    ["spike.yaml --rate 20/s:5s", 1],
+    [`job.yaml --rate ${spike}`, 0],
+    ["spike.yaml --rate 2/s:1s,30/s:4s,repeat --duration 5s", 1],
+  ] as const)
+    for (const command of ["run", "plan"]) {
+      const words = `${command} ${line} --seed 1 --max-throttled 0% --no-report`.split(" ");
+      t.is((await type(...words)).code, code, `${command} ${line}`);
+    }
+});

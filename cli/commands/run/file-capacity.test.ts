@@ -106,7 +106,7 @@ faults: [{ at: 1s, crash: leader }]`,
 });
 
 test("throttling does not start before the spike that causes it", async (t) => {
-  const spike = "--wcu 5 --rcu 5 --rate 3/s:4s,40/s:4s --writes 0.7 --keys 50";
+  const spike = "--wcu 5 --rcu 5 --start new --rate 3/s:4s,40/s:4s --writes 0.7 --keys 50";
   const { out } = await withFile(t, "").run(`run my-table ${spike} --seed 54 --json --no-report`);
   const { capacity, cases } = JSON.parse(out);
   const start = Number(/starting after ([\d.]+)/.exec(capacity.sentence)![1]);

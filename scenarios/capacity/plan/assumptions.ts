@@ -7,7 +7,11 @@ import { isGeneratedSortKey } from "../../../sim/client/workload/sort-keys.ts";
 import { bytesText, countText, shareText } from "../../../sim/parts/text/number-text.ts";
 import { sdks } from "../../../sim/systems/dynamodb/driver.ts";
 import { defaultBatchSize } from "../../../sim/systems/dynamodb/streams/consumer/batch-rules.ts";
-import { averageItemBytes, type DescribedTable } from "../../engine/described-table.ts";
+import {
+  averageItemBytes,
+  type DescribedCapacity,
+  type DescribedTable,
+} from "../../engine/described-table.ts";
 import {
   formatIndexKeys,
   listAssumedConstantKeys,
@@ -187,9 +191,7 @@ function listTableDefaults(
     [
       isProvisioned && isStartDefault && input.metrics === undefined,
       "--start",
-      hasAutoScaling(table)
-        ? "The table is in service: it starts with full burst capacity and is scaled to the first rate."
-        : "The table is new: it starts without burst capacity.",
+      `The table ${hasAutoScaling(table) ? "is scaled to the first rate, and " : ""}starts ${describeBurst(capacity)}.`,
     ],
     ...defaultedAttributes.map((attribute): Candidate => {
       const { name, values } = attribute;
@@ -309,4 +311,11 @@ function listClientDefaults({ input, context }: PlanState): readonly Candidate[]
       `${clients} clients`,
     ],
   ];
+}
+
+function describeBurst({
+  savedBurst: { read, write } = { read: false, write: false },
+}: DescribedCapacity) {
+  if (!read && !write) return "without burst capacity";
+  return `with full burst capacity${read && write ? "" : ` only for ${read ? "reads" : "writes"}`}`;
 }

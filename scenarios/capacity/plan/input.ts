@@ -4,6 +4,7 @@ import type { DrawnWorkload, RecordedWorkload } from "../../../sim/client/worklo
 import type { Duration } from "../../../sim/kernel/time.ts";
 import type { Config } from "../../../sim/systems/dynamodb/config.ts";
 import type { DescribedTable } from "../../engine/described-table.ts";
+import type { LoadEnding } from "../../engine/overrides/rate-schedule.ts";
 import type { WorkloadOverrides } from "../../engine/overrides/workload-overrides.ts";
 import type { Metrics } from "../../inputs/metrics/metrics-file.ts";
 
@@ -30,6 +31,8 @@ export interface PlanInput {
   readonly scale: number;
   /** The duration of a generated workload. */
   readonly length: Duration;
+  /** Of a generated workload. */
+  readonly ending: LoadEnding;
   readonly clients: number;
   readonly config: Config;
   readonly client: ClientSettings;

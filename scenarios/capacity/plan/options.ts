@@ -19,7 +19,7 @@ import {
   averageItemBytes,
   describedTableKeys,
 } from "../../engine/described-table.ts";
-import { endsSteadily, hasOwnLength } from "../../engine/overrides/rate-schedule.ts";
+import { endsSteadily, findEnding, hasOwnLength } from "../../engine/overrides/rate-schedule.ts";
 import { topologyPaths } from "../../engine/overrides/topology-changes.ts";
 import {
   applyWorkloadOverrides,
@@ -37,7 +37,7 @@ import {
   type WorkloadFlagValues,
 } from "../../inputs/workload/workload-flag-parser.ts";
 import { deployTable } from "../../systems/dynamodb/table-deployment.ts";
-import { inferOverrides, mergeGroups } from "./demand.ts";
+import { findDemandEnding, inferOverrides, mergeGroups } from "./demand.ts";
 import type { PlanInput } from "./input.ts";
 
 /** The workload of a plan. Without `metrics` and `workload`, it is generated from the flags. */
@@ -183,6 +183,13 @@ export function resolveInput(described: Partial<DescribedTable>, options: CaseOp
     isPreset,
     scale,
     length: applied[0]!.duration,
+    ending: isPreset
+      ? "open"
+      : rate
+        ? findEnding(rate)
+        : demand
+          ? findDemandEnding(demand)
+          : "endless",
     clients:
       flags.clients ??
       (demand?.groups.flatMap(({ clients }) => clients).length ||

@@ -4,6 +4,7 @@ import type { Overload } from "../../../properties/results/case-facts.ts";
 import { roundRate } from "./limits.ts";
 import type { Resource } from "./resource.ts";
 import type { PlanState } from "./setup.ts";
+import { logWindowSeconds } from "./starting-capacity.ts";
 import { getShardRate } from "./stream-backlog.ts";
 import type { Throughput } from "./throughput.ts";
 
@@ -25,19 +26,25 @@ export const listCapacityShortages = (state: PlanState): readonly Shortage[] =>
     ),
   );
 
+const describeResource = ({ kind, name }: Resource, direction: Throughput["direction"]) =>
+  ({
+    kind,
+    resource: `${kind === "gsi" ? "GSI" : "table"} ${name}`,
+    unit: direction === "read" ? "RCU" : "WCU",
+  }) as const;
+
 function listLimits(
   { context, traffic }: PlanState,
-  { kind, name, partitions }: Resource,
+  resource: Resource,
   throughput: Throughput,
 ): readonly Shortage[] {
+  const { partitions } = resource;
   const { direction, lastDemand: demand, rate, partitionLimit } = throughput;
   const reached = context.limits.find(
     (each) => each.throughput === throughput && each.throttledAttempts > 0,
   );
   const whole: Shortage = {
-    kind,
-    resource: `${kind === "gsi" ? "GSI" : "table"} ${name}`,
-    unit: direction === "read" ? "RCU" : "WCU",
+    ...describeResource(resource, direction),
     demand,
     supply: rate,
     requestRate: traffic.timeline[direction][traffic.timeline.ends.length - 1]!,
@@ -76,8 +83,71 @@ export function listShardShortages({ stream, resources, context }: PlanState): r
 }
 
 /** Sorts the worst first. */
-export const selectShortages = (candidates: readonly Shortage[]): readonly Shortage[] =>
+export const selectShortages = <Each extends Overload>(
+  candidates: readonly Each[],
+): readonly Each[] =>
   candidates
     .filter(({ demand, supply }) => demand > tolerance * supply)
     .map((each) => ({ ...each, demand: roundRate(each.demand), supply: roundRate(each.supply) }))
     .sort((one, other) => one.supply / one.demand - other.supply / other.demand);
+
+/**
+ * Finds the overloads that have throttled nothing by the end of a plan. It measures the demand of the
+ * last cycle, of the last minute of a recording, or else of the last step.
+ */
+export class FinalDemand {
+  private readonly state: PlanState;
+  private readonly isJob: boolean;
+  private readonly window: number;
+  private readonly from: number;
+  private requestedBefore: ReadonlyMap<Throughput, number> | undefined;
+
+  constructor(state: PlanState) {
+    const { log, metrics, ending } = state.input;
+    const { ends } = state.traffic.timeline;
+    const length = ends[ends.length - 1]!;
+    const cycle = typeof ending === "number" ? ending / 1e6 : 0;
+    this.state = state;
+    // A constant rate is planned for a day, unless the user limits it to a duration, as for a job.
+    const isConstant = ending === "endless" && ends.length === 1;
+    this.isJob = !(log ?? metrics) && (ending === "job" || isConstant);
+    this.window = Math.min(length, (log ?? metrics) ? logWindowSeconds : cycle);
+    this.from = length - this.window;
+  }
+
+  /** Call this after each step. */
+  record(): void {
+    const { context, resources } = this.state;
+    const elapsed = context.now + context.step - this.from;
+    if (elapsed < 0 || this.requestedBefore) return;
+    this.requestedBefore = new Map(
+      resources
+        .flatMap(({ read, write }) => [read, write])
+        .map((each) => [each, each.requested - each.lastDemand * elapsed]),
+    );
+  }
+
+  listHiddenOverloads(): readonly Overload[] {
+    const { resources, context, input } = this.state;
+    if (this.isJob) return [];
+    const candidates = resources.flatMap((resource) =>
+      [resource.read, resource.write].flatMap((throughput) => {
+        const { direction, growth, rate, requested, lastDemand } = throughput;
+        const isVisible = context.limits.some(
+          (each) => each.throughput === throughput && each.throttledAttempts > 0,
+        );
+        const { capacity } = resource.spec;
+        if (growth !== undefined || isVisible) return [];
+        // A shortage that auto scaling can end does not last.
+        const policy = capacity.mode === "provisioned" ? capacity.scaling?.[direction] : undefined;
+        const supply = Math.max(rate, Math.min(policy?.most ?? 0, input.config.tableQuota));
+        const demand =
+          this.window > 0
+            ? (requested - this.requestedBefore!.get(throughput)!) / this.window
+            : lastDemand;
+        return { ...describeResource(resource, direction), demand, supply };
+      }),
+    );
+    return selectShortages(candidates);
+  }
+}

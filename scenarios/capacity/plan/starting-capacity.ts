@@ -1,6 +1,8 @@
 /** The capacity with which a table meets the start of a workload. */
 
+import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
 import type { DescribedCapacity, DescribedTable } from "../../engine/described-table.ts";
+import { InputError } from "../../inputs/parsing.ts";
 import { pickQuotas } from "../../systems/dynamodb/table-deployment.ts";
 import { computeSustainedCapacity } from "./alarms.ts";
 import type { PlanInput } from "./input.ts";
@@ -26,8 +28,7 @@ export const hasAutoScaling = ({ capacity, indexes = [] }: Partial<DescribedTabl
   [capacity, ...indexes.map((index) => index.capacity)].some((each) => each?.scaling !== undefined);
 
 /**
- * Returns a table with auto scaling as the first rate of the workload would have left it, unless
- * its `start` is "new". Any other table is returned unchanged.
+ * Returns a provisioned table as the first rate of the workload would have left it.
  *
  * @param table the table after the flags are applied
  */
@@ -36,25 +37,66 @@ export function withStartingCapacity<Table extends Partial<DescribedTable>>(
   demand: CaseOptions,
   changes: Readonly<Record<string, string>> = {},
 ): Table {
-  if (table.start === "new" || !hasAutoScaling(table)) return table;
+  if (table.start === "new" || !hasAutoScaling(table))
+    return withStartingBurst(table, demand, changes);
   const input = resolveInput(table, { ...demand, settings: pickQuotas(changes) });
-  const { capacity, indexes } = scaleToFirstRate(input, buildTraffic(input));
+  const { capacity, indexes } = serveFirstRate(input, buildTraffic(input));
   return { ...table, capacity, indexes };
 }
 
-/** A request log is too uneven for its first second to stand for its rate. */
-const logStartSeconds = 60;
+/** Leaves the capacity as it is. A workload that has no plan starts without burst capacity. */
+export function withStartingBurst<Table extends Partial<DescribedTable>>(
+  table: Table,
+  demand: CaseOptions,
+  changes: Readonly<Record<string, string>> = {},
+): Table {
+  if (table.start !== undefined || table.capacity?.mode !== "provisioned") return table;
+  try {
+    const input = resolveInput(table, { ...demand, settings: pickQuotas(changes) });
+    const demands = listFirstDemands(input, buildTraffic(input));
+    return mapCapacities(table, (capacity, at) => saveBurst(capacity, demands[at]!, input));
+  } catch (error) {
+    if (!(error instanceof RangeError || error instanceof InputError)) throw error;
+    return mapCapacities(table, ({ savedBurst: _, ...capacity }) => capacity);
+  }
+}
 
-/** Returns the table with the capacity that auto scaling reaches at the workload's first rate. */
-export function scaleToFirstRate(input: PlanInput, traffic: Traffic): DescribedTable {
+/** @param convert gets position 0 for the table, and then those of its indexes */
+function mapCapacities<Table extends Partial<DescribedTable>>(
+  table: Table,
+  convert: (capacity: DescribedCapacity, position: number) => DescribedCapacity,
+): Table {
+  const indexes = table.indexes?.map((index, at) =>
+    index.capacity ? { ...index, capacity: convert(index.capacity, at + 1) } : index,
+  );
+  return { ...table, capacity: convert(table.capacity!, 0), ...(indexes && { indexes }) };
+}
+
+/** A request log is too uneven for one second to stand for its first or last rate. */
+export const logWindowSeconds = 60;
+
+/** Returns the table with the capacity and the burst capacity that its first rate leaves. */
+export function serveFirstRate(input: PlanInput, traffic: Traffic): DescribedTable {
+  const { table } = input;
+  if (table.start === "new" || !(table.capacity.mode === "provisioned" || hasAutoScaling(table)))
+    return table;
+  const demands = listFirstDemands(input, traffic);
+  const gsis = table.indexes.filter(({ kind }) => kind === "global");
+  return mapCapacities(table, (capacity, at) => {
+    const recorded = traffic.recorded?.resources[at && gsis.indexOf(table.indexes[at - 1]!) + 1];
+    return saveBurst(scaleCapacity(capacity, demands[at]!, recorded, input), demands[at]!, input);
+  });
+}
+
+/** Returns the units per second that the table and each of its indexes get at the start. */
+function listFirstDemands(input: PlanInput, traffic: Traffic): readonly ByDirection[] {
   const { table, log, overrides } = input;
-  if (table.start === "new" || !hasAutoScaling(table)) return table;
   const { ends, gsiReads, indexWrites } = traffic.timeline;
   let startSegments = 1;
   while (
     log !== undefined &&
     startSegments < ends.length &&
-    ends[startSegments]! <= logStartSeconds
+    ends[startSegments]! <= logWindowSeconds
   )
     startSegments += 1;
   const segments = Array.from({ length: startSegments }, (_, segment) => segment);
@@ -64,30 +106,41 @@ export function scaleToFirstRate(input: PlanInput, traffic: Traffic): DescribedT
   const costs = traffic.costsAfterWrites(0, 0, listTenantRates(traffic.timeline, 0));
   const { gsiReadShare = traffic.gsiReadShare } = costs;
   const gsis = table.indexes.filter(({ kind }) => kind === "global");
-  return {
-    ...table,
-    capacity: scaleCapacity(
-      table.capacity,
-      {
-        read: reads * (1 - gsiReadShare) * costs.read,
-        write: writes * (costs.write + sumLsiUnits(table, costs)),
-      },
-      traffic.recorded?.resources[0],
-      input,
-    ),
-    indexes: table.indexes.map((index, position) => {
-      if (index.capacity === undefined) return index;
-      const gsiPosition = gsis.indexOf(index);
+  return [
+    {
+      read: reads * (1 - gsiReadShare) * costs.read,
+      write: writes * (costs.write + sumLsiUnits(table, costs)),
+    },
+    ...table.indexes.map((index, position) => {
       const queries = index.name === overrides.index ? reads * gsiReadShare : 0;
-      const demand = {
-        read: (gsiReads?.[gsiPosition]?.[0] ?? queries) * costs.gsiRead,
+      return {
+        read: (gsiReads?.[gsis.indexOf(index)]?.[0] ?? queries) * costs.gsiRead,
         write: writes * (indexWrites?.[position]?.units[0] ?? costs.indexUnits[position]!),
       };
-      const recorded = traffic.recorded?.resources[gsiPosition + 1];
-      return { ...index, capacity: scaleCapacity(index.capacity, demand, recorded, input) };
     }),
-  };
+  ];
 }
+
+/**
+ * A rate below the capacity leaves full burst capacity. That could hide a lasting overload, so only
+ * a finite load gets it, and one whose overload a run reports.
+ */
+function saveBurst(
+  { savedBurst: _, ...capacity }: DescribedCapacity,
+  demand: ByDirection,
+  { log, ending, tenants, unmodeled }: PlanInput,
+): DescribedCapacity {
+  const hasEnd = log !== undefined || ending === "job";
+  if (capacity.mode !== "provisioned" || unmodeled.length > 0) return capacity;
+  if (!hasEnd && ending !== "endless") return capacity;
+  const isBelow = (direction: keyof ByDirection) =>
+    demand[direction] < (1 - 1e-9) * (capacity[direction] ?? 1);
+  const read = isBelow("read") && (hasEnd || !tenants.some(readsRanges));
+  return { ...capacity, savedBurst: { read, write: isBelow("write") } };
+}
+
+/** After a day of inserts, a query or scan costs far more than it does in a run. */
+export const readsRanges = ({ mix }: DrawnWorkload): boolean => Boolean(mix.query || mix.scan);
 
 /** Removes noise from the first data point, by averaging it with up to four similar ones after it. */
 function averageFirstLevel(rates: Float64Array): number {

@@ -97,7 +97,7 @@ function includeLargeReads({ context, input }: PlanState, requests: number): Wor
 function replaceCapacityFlags(
   { input: { table }, resources }: PlanState,
   flags: WorkloadFlagValues,
-  { isOnDemand, isThrottled, capacities }: Moment,
+  { isOnDemand, isThrottled, utilization, capacities }: Moment,
 ): WorkloadFlagValues {
   const [tableCapacity, ...gsis] = capacities as [ByDirection, ...ByDirection[]];
   const wasOnDemand = table.capacity.mode === "on-demand";
@@ -133,6 +133,8 @@ function replaceCapacityFlags(
     rcu: format(tableCapacity.read),
     ...(gsis.length > 0 && { indexWcu: perIndex("write"), indexRcu: perIndex("read") }),
     ...(!isThrottled && start === "in-service" && { start }),
+    // A rate below the capacity would start with the burst capacity that this moment lacks.
+    ...(isThrottled && utilization < 1 && { start: "new" }),
   };
 }
 

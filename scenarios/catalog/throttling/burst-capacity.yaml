@@ -6,7 +6,7 @@ source: developer guide, burst and adaptive capacity; ATC '22, §4.1.1
 systems: [dynamodb]
 # Routers admit little before they have tokens, so that this does not distort the measurement.
 settings: { admissionCreditUnits: 2 }
-table: { name: orders, wcu: 20, rcu: 20 }
+table: { name: orders, wcu: 20, rcu: 20, start: new }
 topology: { zones: { a: 1, b: 1, c: 1 }, warmStart: false, placement: fixed }
 client: { maxConnections: 0 }
 workload: { rate: [0/s:5min, 80/s:112s, 0/s], writes: 100%, keys: 500, valueBytes: 900, items: 0, retries: false }

@@ -237,7 +237,7 @@ export const tableOptions = {
     summary:
       "new (minimum capacity, no burst capacity) or in-service (already scaled to the first rate)",
     details: "A table in service also has its full burst capacity.",
-    default: "`in-service` with auto scaling, otherwise `new`",
+    default: "scaled to the first rate, with the burst capacity that it leaves",
     suitsMetrics: true,
   },
   function: {

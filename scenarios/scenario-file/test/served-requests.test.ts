@@ -67,7 +67,7 @@ test("the outcome says that the retry quota ran out [slow]", async (t) => {
     "systems:",
     "  - { system: dynamodb, label: quota, client: { attempts: 10 } }",
     "  - { system: dynamodb, label: no quota, client: { attempts: 2, throttlingRetryCost: 0 } }",
-    "table: { rcu: 100 }",
+    "table: { rcu: 100, start: new }",
     "workload: { rate: [50/s:5s, 500/s:3s, 50/s], requests: get, reads: strong, clients: 1 }",
     "duration: 20s",
   );

@@ -90,22 +90,15 @@ export function listTableChanges(table: DeployedTable): readonly TableChange[] {
   });
 }
 
-/** `savedBurst` starts with burst capacity. By default, only auto scaled reads or writes have it. */
 function toCapacity(
-  { mode, read = 1, write = 1, ...rest }: DescribedCapacity,
+  { mode, read = 1, write = 1, savedBurst: byDefault, ...rest }: DescribedCapacity,
   start: DescribedTable["start"],
 ): Capacity {
   if (mode === "on-demand") return { mode, ...rest };
-  const isInService = (direction: "read" | "write"): boolean =>
-    start === undefined ? rest.scaling?.[direction] !== undefined : start === "in-service";
-  const savedBurst = { read: isInService("read"), write: isInService("write") };
-  return {
-    mode,
-    read,
-    write,
-    ...rest,
-    ...((savedBurst.read || savedBurst.write) && { savedBurst }),
-  };
+  const isFull = start === "in-service";
+  const savedBurst = start === undefined ? byDefault : { read: isFull, write: isFull };
+  const hasBurst = savedBurst?.read || savedBurst?.write;
+  return { mode, read, write, ...rest, ...(hasBurst && { savedBurst }) };
 }
 
 function buildIndexSpec(

@@ -1,3 +1,4 @@
+import { getSystemFamily } from "../../../sim/parts/settings/system-family.ts";
 import test from "ava";
 import { metricRecords } from "../../../properties/results/metric-records/metric-records.ts";
 import { runFile } from "../run-file.test-helper.ts";
@@ -125,7 +126,7 @@ workload: {rate: 30/s, requests: "put,query,scan,get", index: by-state}\n${fault
           kind,
           `${name} of ${system}`,
         );
-        t.true(metric?.systems?.includes(system) ?? true, `${name} of ${system}`);
+        t.true(metric?.systems?.includes(getSystemFamily(system)) ?? true, `${name} of ${system}`);
       }
     }
   }

@@ -40,7 +40,7 @@ test("an overloaded table scales up in steps and scales down when the load ends 
   // second needs little capacity.
   t.true(value("provisionedWcu")! <= 4, `${value("provisionedWcu")} at the end`);
   t.is(value("provisionedRcu"), 5);
-  t.true(value("tableChanges")! >= 5, `${value("tableChanges")} changes`);
+  t.true(value("capacityChanges")! >= 5, `${value("capacityChanges")} changes`);
   t.true(usage.capacity.write > 3 && usage.capacity.write < 12, `${usage.capacity.write} bought`);
 });
 

@@ -159,7 +159,7 @@ for (const name of list("shrunk")) {
       t.regex((await type(command, basename(name))).err, /quorate replay/);
   });
 
-  test(`run fails with a shrunk file that fails again, and stores that run: ${name} [slow]`, async (t) => {
+  test(`run fails with a shrunk file that fails again, and stores that run: ${name} [check]`, async (t) => {
     const { type, rerun } = openFolder(t, name, stored);
     const { reproduced, now } = JSON.parse((await rerun("replay", "--json")).out);
     const run = await rerun("run", "--json", "--out", "out");

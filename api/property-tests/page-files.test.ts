@@ -40,7 +40,7 @@ function read(path: string) {
   };
 }
 
-const base = { systems: "dynamodb-partition", workload: { rate: 30 }, duration: "6s" };
+const base = { systems: "dynamodb-partition:strong", workload: { rate: 30 }, duration: "6s" };
 const pauses = (expect: object, rest = {}) =>
   fc.integer({ min: 300, max: 900 }).map((length) => ({
     ...base,

@@ -38,7 +38,11 @@ export type {
   Watcher,
 } from "../../properties/contracts/property.ts";
 export type { ReadChecks } from "../../properties/contracts/read-checks.ts";
-export type { OpenChoices, SetupChecks } from "../../properties/contracts/setup-checks.ts";
+export type {
+  LevelSuggestion,
+  RequestedLevels,
+  SetupChecks,
+} from "../../properties/contracts/setup-checks.ts";
 export type {
   ConsumedUnits,
   Epoch,

@@ -63,6 +63,7 @@ export type { AttemptPath, Hop, RequestPaths } from "../../properties/results/re
 export type {
   CaseInputs,
   FaultSummary,
+  Levels,
   NeededFile,
   RecordedInputs,
   RunSetup,

@@ -1,16 +1,28 @@
 /** Converts the playground links of earlier releases. */
 
-import { fixedStart, type LabRequest, type LabState } from "../../reports/browser/lab-protocol.ts";
+import {
+  fixedStart,
+  type KeyChange,
+  type LabRequest,
+  type LabState,
+} from "../../reports/browser/lab-protocol.ts";
+import { isPath } from "../../scenarios/engine/overrides/variants.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import { InputError } from "../../scenarios/inputs/parsing.ts";
+import { parseScenarioDocument } from "../../scenarios/scenario-file/document.ts";
+import { applyEdits } from "../../scenarios/scenario-file/edits.ts";
 import { networkPartition } from "../../sim/faults/cut.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
+import { listOldDefaults } from "./old-defaults.ts";
 import { renameLimitedMetrics } from "./stored-names.ts";
+
+type FileParser = (text: string) => Promise<{ readonly scenario: Scenario }>;
 
 /** Returns a request with the same meaning, and without `state.link`. */
 export async function convertLabLink(
   request: LabRequest,
   loadCatalogScenario: (state: LabState) => Promise<{ readonly scenario: Scenario }>,
+  parseFile: FileParser,
 ): Promise<LabRequest> {
   const { link, ...given } = request.state;
   if (link === undefined) return request;
@@ -29,7 +41,28 @@ export async function convertLabLink(
     const faults = [...scenario.faults, ...parseCuts(link.cuts, scenario)];
     state = { ...state, faults: JSON.stringify(faults) };
   }
+  if (link.v !== "3" && state.file !== undefined)
+    edits = [{ kind: "keys", changes: await listFileDefaults(state.file, parseFile) }, ...edits];
   return { state, edits };
+}
+
+/** Writes out the defaults of the releases up to 0.9.0. */
+async function listFileDefaults(
+  text: string,
+  parseFile: FileParser,
+): Promise<readonly KeyChange[]> {
+  const { scenario } = await parseFile(text);
+  const edits = Object.entries(listOldDefaults(scenario, { changes: {} })).map(
+    ([name, value]) =>
+      [isPath(name) || name.includes(".") ? name : `settings.${name}`, value] as const,
+  );
+  const { data } = applyEdits(parseScenarioDocument(text, ""), Object.fromEntries(edits));
+  // An edit reaches only two levels, so it replaces a list as a whole.
+  return edits.map(([path]): KeyChange => {
+    const [key = "", name] = path.split(".");
+    const value = Object(data)[key];
+    return name === undefined || Array.isArray(value) ? [[key], value] : [[key, name], value[name]];
+  });
 }
 
 /** Links of 0.2.0 isolate zones for 4 s each, in addition to the scenario's faults: "a@4.8,b@10". */

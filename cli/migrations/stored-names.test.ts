@@ -48,7 +48,8 @@ test("a limit on a name that is now rejected is converted in a run and in a link
   t.is(run.inputs.text, limit("streamBacklogAtEnd"));
   t.deepEqual(Object.keys(run.changes), ["expect.metrics.streamBacklogAtEnd.max"]);
   const request = { state: { file: limit("streamBacklogAge"), link: { v: "2" } }, edits: [] };
-  const { state } = await convertLabLink(request as never, () => Promise.reject());
+  const parseFile = async () => ({ scenario: { cases: [] } as never });
+  const { state } = await convertLabLink(request as never, () => Promise.reject(), parseFile);
   t.is(state.file, limit("streamBacklogAgeAtEnd"));
 });
 

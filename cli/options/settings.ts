@@ -5,6 +5,7 @@ import { isPath, omitEdits, pathRoots } from "../../scenarios/engine/overrides/v
 import { estimateRunSize, type RunSize } from "../../scenarios/engine/run-size.ts";
 import { listAllSettings } from "../../scenarios/engine/runner/prepare/client-settings.ts";
 import { prepare } from "../../scenarios/engine/runner/prepare/prepare.ts";
+import { explainUnusedPreference } from "../../scenarios/engine/runner/prepare/read-levels.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import { optionsByPath, toFlagName } from "../../scenarios/inputs/workload/workload-flag-parser.ts";
 import { suggestSetting } from "../../scenarios/systems/registry/setting-hint.ts";
@@ -152,7 +153,7 @@ interface CasePreview extends CaseSettings {
   readonly loadEnds: number;
   readonly size: RunSize;
   readonly faultWarnings: readonly string[];
-  readonly readWarnings: readonly string[];
+  readonly unusedPreference: string | undefined;
 }
 
 interface CachedPreview {
@@ -181,7 +182,7 @@ export function previewCases(
       loadEnds: assembled.phases.loadEnds,
       size: estimateRunSize(assembled),
       faultWarnings: assembled.faultWarnings ?? [],
-      readWarnings: assembled.readWarnings ?? [],
+      unusedPreference: explainUnusedPreference(assembled),
     }),
   );
   previews.set(scenario, byChanges.set(text, { workload, cases }));

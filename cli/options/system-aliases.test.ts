@@ -29,15 +29,15 @@ test("a file's PostgreSQL and MySQL cases have one name, whichever the file has"
   t.notRegex(out, /relational(?!-)/);
 });
 
-test("--system relational:on becomes postgres:on with the same settings", async (t) => {
+test("--system relational:on becomes postgres:on", async (t) => {
   const { type } = createTestCli(t);
   const line = `run all-well --system relational:on ${short}`;
   const { cases, replay } = JSON.parse((await type(...line.split(" "))).out);
-  t.regex(replay, /--system postgres:on .*--set lockService=shared/);
+  t.regex(replay, /--system postgres:on --seed 1$/);
   t.is(cases[0].name, "postgres, on");
   t.like(
     cases[0].settings.find(({ name }: { name: string }) => name === "lockService"),
-    { value: "shared" },
+    { value: "dedicated" },
   );
 });
 
@@ -45,6 +45,6 @@ test("a comparison names its columns after PostgreSQL", async (t) => {
   const { type } = createTestCli(t);
   const line = `compare all-well --systems relational ${short}`;
   const { out } = await type(...line.split(" "));
-  t.deepEqual(Object.keys(JSON.parse(out).systems), ["postgres:local", "postgres:on"]);
+  t.deepEqual(Object.keys(JSON.parse(out).systems), ["postgres"]);
   t.notRegex(out, /relational(?!-)/);
 });

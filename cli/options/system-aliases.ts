@@ -1,10 +1,6 @@
-/**
- * Translates `relational` and `postgresql` in `--system` and `--systems`. The level stays. Where
- * `relational` has other defaults than `postgres`, they are added to `--set`, so the run is the same.
- */
+/** Translates `relational` and `postgresql` in `--system` and `--systems`. The level stays. */
 
 import type { Command } from "commander";
-import { getSettingValues } from "../../properties/contracts/system-checks.ts";
 import { hasOwnCases } from "../../scenarios/comparison/base-case.ts";
 import { loadContenders } from "../../scenarios/comparison/contenders.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
@@ -27,34 +23,24 @@ export async function resolveSystemFlags(io: Io, command: Command): Promise<void
   const set: readonly string[] = flags.set ?? [];
   if (!given.map(getName).includes("relational") || set.some((it) => /\bengine=/.test(it))) return;
   const names = command.args.length > 0 ? command.args : ["latency-or-consistency"];
-  const found = [];
+  const products = new Set<string>();
   try {
     for (const name of names) {
       const scenario = await findScenario({ ...io, err: undefined }, name, getLoadOptions(flags));
       // In a comparison of a file's cases, the name selects those of both engines.
       if (hasOwnCases(scenario) && flag === "systems") return;
-      found.push(await findEquivalent(scenario));
+      products.add(await findProduct(scenario));
     }
   } catch (error) {
     if (error instanceof UsageError || error instanceof RangeError) return;
     throw error;
   }
-  const { product, lockService } = found[0]!;
-  if (found.some((each) => each.product !== product || each.lockService !== lockService)) return;
-  // The setting would also reach the columns that already have the product's name.
-  if (lockService && given.map(getName).includes(product)) return;
-  command.setOptionValue(flag, given.map((spec) => toStandardSpec(spec, product)).join(","));
-  if (lockService === undefined || set.some((each) => /\blockService=/.test(each))) return;
-  const prefix = flag === "systems" ? `${product}.` : "";
-  command.setOptionValue("set", [...set, `${prefix}lockService=${lockService}`]);
+  const [product, other] = products;
+  if (other === undefined)
+    command.setOptionValue(flag, given.map((spec) => toStandardSpec(spec, product)).join(","));
 }
 
-async function findEquivalent(scenario: Scenario) {
-  if (hasOwnCases(scenario)) return { product: "postgres" };
-  const load = async (name: string) =>
-    (await loadContenders(scenario, [name], () => undefined))[0]!.system;
-  const system = await load("relational");
-  const { lockService } = getSettingValues(system);
-  const isSame = getSettingValues(await load(system.name)).lockService === lockService;
-  return { product: system.name, lockService: isSame ? undefined : lockService };
-}
+const findProduct = async (scenario: Scenario): Promise<string> =>
+  hasOwnCases(scenario)
+    ? "postgres"
+    : (await loadContenders(scenario, ["relational"]))[0]!.system.name;

@@ -1,4 +1,5 @@
 import { checkRunSize } from "../../scenarios/engine/run-size.ts";
+import { rejectUnusedPreference } from "../../scenarios/engine/runner/prepare/read-levels.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
 import { withRangeErrorsAsUsage } from "../process/usage-error.ts";
@@ -33,7 +34,9 @@ export function validateRun(
   else validateUserSchedule(schedule, scenario, changes, workload);
   if (skipsSize) return;
   withRangeErrorsAsUsage(() => {
-    for (const { size } of previewCases(scenario, changes, workload))
+    for (const { size, unusedPreference } of previewCases(scenario, changes, workload)) {
+      rejectUnusedPreference(scenario, unusedPreference);
       checkRunSize(size, maxEvents ?? scenario.eventBudget);
+    }
   });
 }

@@ -32,7 +32,7 @@ import type { Io } from "../terminal/io.ts";
 import { type FaultFlags, noFaults } from "./fault-flags.ts";
 import { getLoadOptions, type ParameterFlag } from "./parameter-flag.ts";
 import { applyScenarioOptions } from "./scenario-options.ts";
-import { type Changes, collect, parseChanges, previewCases, readChanges } from "./settings.ts";
+import { type Changes, collect, parseChanges, readChanges } from "./settings.ts";
 import { validateRun } from "./validate-run.ts";
 
 export interface VaryFlags {
@@ -185,8 +185,6 @@ async function validateVariant(io: Io, name: string, options: Options, variant: 
     const { scenario, changes } = await loadVariant(io, name, options, variant);
     const parameters = applyVariant(name, options, variant);
     validateRun(scenario, parameters);
-    for (const { readWarnings } of previewCases(scenario, parameters.changes))
-      for (const warning of readWarnings) io.err.write(`warning: ${warning}\n`);
     const values = Object.entries(variant.values).filter(([each]) => each in changes);
     return validatePoint(scenario, options.changes, Object.fromEntries(values));
   } catch (error) {

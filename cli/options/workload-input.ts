@@ -161,7 +161,10 @@ function choosePreset(
   }
   const chosen = presets.find((preset) => preset.name === name);
   if (chosen !== undefined)
-    return { source: { from, scale }, workload: chosen.workload({ scale }) };
+    return {
+      source: { from, scale },
+      workload: { ...chosen.workload({ scale }), inheritsReads: true },
+    };
   const names = presets.map((preset) => preset.name);
   throw new UsageError(`unknown workload preset "${name}"${didYouMean(name, names)}`);
 }

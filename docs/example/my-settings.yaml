@@ -9,8 +9,8 @@ systems:
       heartbeatIntervalMillis: 1000
       heartbeatTimeoutSecs: 3
     expect: { maxOutage: 10s }
-  - postgres
-  - system: postgres
+  - postgres:on
+  - system: postgres:on
     label: tuned
     settings: { ttl: 20, loop_wait: 2, retry_timeout: 5 }
 workload: { rate: 20/s }

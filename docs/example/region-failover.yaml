@@ -1,9 +1,10 @@
 # The loss of a global table's Region. The application runs elsewhere, so it survives the outage.
-# Assumed inputs: everything in this file, and the default replication delay and client timeout.
+# Assumed inputs: everything in this file, and the default replication delay.
 # Predictions: the length of the write outage, the share of requests served, and the stale reads of
 # writes that the failed Region had not yet replicated.
 question: Does a global table keep an application available when its Region fails?
 systems: [dynamodb]
+client: { timeout: 1s }
 topology:
   regions: { us-east-1: { clients: 0 }, us-west-2: { clients: 0 }, app: { nodes: 0, clients: 2 } }
   roundTrip: { app/us-east-1: 10ms, default: 70ms }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 question: How many requests are served if the leader's zone is isolated?
-systems: [dynamodb-partition]
+systems: [dynamodb-partition:strong]
 topology: { leader: a }
 workload: { rate: 20/s }
 faults:

@@ -2,6 +2,7 @@ import type { Operation } from "../../sim/client/history.ts";
 import type { World } from "../../sim/kernel/observer.ts";
 import type { RunConditions, SettingValues } from "./guarantee.ts";
 import type { IndexDefinition } from "./index-definition.ts";
+import { resolveReadLevel } from "./setup-checks.ts";
 
 /** The members of `SystemChecks` that describe what a system's reads may return. */
 export interface ReadChecks {
@@ -24,6 +25,6 @@ export interface ReadChecks {
   listIndexes?(run: RunConditions): readonly IndexDefinition[];
 }
 
-/** The default of `explainWeakRead`. Settings can map "strong" and "eventual" to a product's levels. */
+/** The default of `explainWeakRead`. */
 export const explainWeakLevel = (level: string, settings: SettingValues): string =>
-  `a read at level ${settings[`${level}ReadLevel`] ?? level} can be stale at these settings`;
+  `a read at level ${resolveReadLevel(level, settings)} can be stale at these settings`;

@@ -1,19 +1,31 @@
-import type { SettingValues } from "./guarantee.ts";
+import type { Levels } from "../results/run-inputs.ts";
+import type { RunConditions, SettingValues } from "./guarantee.ts";
 
-/** How the setup line describes a system. */
+/** How the output names a system and its consistency levels. */
 export interface SetupChecks {
   /** The name for readers, such as "DynamoDB". Defaults to the system's `name`. */
   getTitle?(settings: SettingValues): string;
-  /** Phrases for the setup line: each default that ran and that the real product does not have. */
-  listAssumedDefaults?(settings: SettingValues, open: OpenChoices): readonly string[];
+  /** Translates the levels of a run's requests into the product's terms, for the setup line. */
+  describeLevels?(settings: SettingValues, requested: RequestedLevels): Levels;
+  /** Phrases for the setup line: each part of the deployment that the real product does not have. */
+  listAssumedDefaults?(settings: SettingValues): readonly string[];
+  /** Names the level to use for the checks that a default level does not guarantee. */
+  suggestLevel?(run: RunConditions): LevelSuggestion | undefined;
 }
 
-/** The choices that the user left to the simulator. */
-export interface OpenChoices {
-  /** The workload has reads, which are strong only because the user chose no level. */
-  readonly hasDefaultReads: boolean;
-  /** The workload has writes without a level. */
-  readonly hasDefaultWrites: boolean;
-  /** The setting has its default value, and the user did not set it. */
-  isUnset(setting: string): boolean;
+export interface LevelSuggestion {
+  /** The reason that these checks are not guaranteed. */
+  readonly reason: string | undefined;
+  /** A name such as "dynamodb:strong". */
+  readonly level: string;
 }
+
+export interface RequestedLevels {
+  readonly reads: readonly string[];
+  /** Undefined stands for the system's default. */
+  readonly writes: readonly (string | undefined)[];
+}
+
+/** Settings map "strong" and "eventual" to a product's own levels. */
+export const resolveReadLevel = (level: string, settings: SettingValues): string =>
+  settings[`${level}ReadLevel`] ?? level;

@@ -26,7 +26,6 @@ testRule("each kind of fact has a named row", rows, [
   [{}, ""],
   [cp, /^majority side .*\nminority side .*\ntrade-off \| gave up availability \(CP\)$/],
   [{ voters: { a: 2 }, sdkVersions: ["Java", "Go"] }, "voters | 2 in a\nclients | Java\n | Go"],
-  [{ assumedTimeout: 2e6 }, /^timeout \| attempts timed out after an assumed 2 s;/],
   [{ bursts: [burst], ...saturated }, /^burst \| about 150 WCU.*\nbusiest \| CPU of a/],
   [
     { throttling: [limit({ hotKey: { key: "k", isSingleItem: true } })] },

@@ -52,7 +52,6 @@ export function listFindingRows(
     ["replica lag", describeReplicaLag(facts)],
     ...listLagRows(result, facts),
     ["replacement", (facts.repairs ?? []).map(describeRepair)],
-    ["timeout", describeAssumedTimeout(facts)],
     ["assumed", describeAssumedValues(facts)],
     ["clients", facts.sdkVersions ?? []],
   ];
@@ -79,13 +78,6 @@ export function listFindingRows(
     ...rows,
   ];
 }
-
-export const describeAssumedTimeout = ({ assumedTimeout }: CaseFacts): readonly string[] =>
-  assumedTimeout === undefined
-    ? []
-    : [
-        `attempts timed out after an assumed ${lengthText(assumedTimeout)}; set client.sdk or client.timeout`,
-      ];
 
 function listThrottlingRows(facts: CaseFacts): readonly RowGroup[] {
   const { throttling = [], bursts = [], splits = [] } = facts;

@@ -1,4 +1,4 @@
-/** The one line that says what a result simulated: databases, load, faults and assumed choices. */
+/** The one line that says what a result simulated: databases, levels, load, faults and assumed choices. */
 
 import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
@@ -17,23 +17,21 @@ export interface LabeledSetup extends SimulatedCase {
 /** If the cases differ in their faults, the line describes those of no case, of one, or of all. */
 export type SetupDetail = "brief" | "usual" | "full";
 
-/** More databases, cases or faults than this are only counted. */
+/** More cases or faults than this are only counted. */
 const maxListed = 3;
 
-/** Example: "DynamoDB, 50 requests/s for 10 s. From 2 s to 10 s, the leader crashed." */
+/** Example: "DynamoDB (eventual reads), 50 requests/s for 10 s. From 2 s to 10 s, the leader crashed." */
 export function formatSetupLine(
   cases: readonly LabeledSetup[],
   detail: SetupDetail = "usual",
   noun = "case",
 ) {
   if (cases.length === 0) return undefined;
-  const list = (key: "database" | "load" | "duration") => [
-    ...new Set(cases.flatMap((each) => each[key] ?? [])),
-  ];
-  const [databases, loads, durations] = [list("database"), list("load"), list("duration")];
+  const list = (key: "load" | "duration") => [...new Set(cases.flatMap((each) => each[key] ?? []))];
+  const [loads, durations] = [list("load"), list("duration")];
   const load = loads.length > 2 ? `a load that differs by ${noun}` : loads.join(" or ");
   const subject = [
-    databases.length > maxListed ? countOf(databases.length, "database") : joinWithAnd(databases),
+    joinWithAnd([...groupBy(cases, ({ database }) => database)].map(describeDatabase)),
     load && durations.length > 0 && durations.length <= 2
       ? `${load} for ${durations.join(" or ")}`
       : load,
@@ -44,6 +42,19 @@ export function formatSetupLine(
     ...describeFaults(cases, detail),
     ...describeAssumptions(cases),
   ].join(" ");
+}
+
+/** Example: "MongoDB (w:1 or majority writes, local reads)". */
+function describeDatabase([database, cases]: readonly [string, readonly LabeledSetup[]]): string {
+  const entries = cases.flatMap(({ levels = {} }) => Object.entries(levels));
+  const byNoun = [...groupBy(entries, ([noun]) => noun)].map(([noun, own]) => ({
+    noun,
+    values: [...new Set(own.flatMap(([, values]) => values))].join(" or "),
+  }));
+  const phrases = [...groupBy(byNoun, ({ values }) => values)].flatMap(([values, own]) =>
+    values ? `${values} ${own.map(({ noun }) => noun).join(" and ")}` : [],
+  );
+  return phrases.length === 0 ? database : `${database} (${phrases.join(", ")})`;
 }
 
 function describeFaults(cases: readonly LabeledSetup[], detail: SetupDetail): readonly string[] {
@@ -201,10 +212,7 @@ export function formatStudySetup({ points }: Pick<Study, "points">) {
       return own.map(({ setup, label, values, case: name }) => {
         const varied = isVaried ? Object.entries(values).map((entry) => entry.join("=")) : [];
         const names = byCase.size > 1 || varied.length === 0 ? [label ?? name] : [];
-        // The table of a single case does not name it, so its level would appear nowhere.
-        const level = byCase.size === 1 ? /^[a-z-]+:(\S+)$/.exec(label ?? name)?.[1] : undefined;
-        const database = setup!.database + (level ? ` (${level})` : "");
-        return { ...setup!, database, label: [...names, ...varied].join(", ") };
+        return { ...setup!, label: [...names, ...varied].join(", ") };
       });
     }),
   );

@@ -122,8 +122,6 @@ export interface ComparedSetup {
   readonly notes: readonly string[];
   /** Those of the notes that only describe the table or the nodes. Omitted if none. */
   readonly deploymentNotes?: readonly string[];
-  /** Those of the notes that say how a read preference affects the read level. Omitted if none. */
-  readonly readWarnings?: readonly string[];
 }
 
 export type Leadership = Omit<LeadershipFacts, "failovers">;

@@ -45,15 +45,19 @@ export interface RunSetup {
 export interface SimulatedCase {
   /** A name such as "DynamoDB". */
   readonly database: string;
+  readonly levels?: Levels;
   /** A phrase such as "50 requests/s". */
   readonly load?: string | undefined;
   readonly duration?: string | undefined;
   readonly hasNoRetries?: true;
-  /** Phrases for the levels, deployment and workload that the user did not choose. */
+  /** Phrases for the deployment and workload that the user did not choose. */
   readonly assumed?: readonly string[];
   /** Absent without faults, and in a run, whose cases have the faults themselves. */
   readonly faults?: FaultSummary | undefined;
 }
+
+/** The consistency levels that ran, by noun, such as `{ reads: ["eventual"] }`. */
+export type Levels = Readonly<Record<string, readonly string[]>>;
 
 export interface FaultSummary {
   /** A sentence that starts in lowercase. */

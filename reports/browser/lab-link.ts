@@ -30,7 +30,7 @@ export function readLabLink(): LabLink | string {
     if (query.getAll(key).length > 1) return `it has ${key} twice`;
   }
   const link = Object.fromEntries(query);
-  const { tab = "lab", time, v: version = "2" } = link;
+  const { tab = "lab", time, v: version = "3" } = link;
   if (tab !== "lab" && tab !== "plan") return `unknown tab "${tab}": expected lab or plan`;
   if (time !== undefined && !/^\d{1,9}(\.\d+)?$/.test(time))
     return `invalid time "${time}": expected a number of seconds`;
@@ -40,7 +40,7 @@ export function readLabLink(): LabLink | string {
   if (orphan !== undefined && !query.has("scenario")) return `${orphan} needs a scenario`;
   if (query.has("start") && query.get("start") !== "fixed")
     return `unknown start "${query.get("start")}": expected fixed`;
-  if (version !== "2") return `unknown version "${version}": expected 2`;
+  if (!["2", "3"].includes(version)) return `unknown version "${version}": expected 3`;
   const state = Object.fromEntries(
     [...query].filter(([key]) => stateKeys.some((each) => each === key)),
   );
@@ -58,7 +58,7 @@ export function writeLabLink(state: LabState, time: string, isEdit = false): boo
   const tab = new URLSearchParams(location.hash.slice(1)).get("tab") === "plan" ? "tab=plan" : "";
   const query = new URLSearchParams(tab);
   for (const key of stateKeys) if (state[key] !== undefined) query.set(key, state[key]);
-  query.set("v", "2");
+  query.set("v", "3");
   query.set("time", time);
   const fits = String(query).length + "&tab=plan".length <= maxLength;
   history[isEdit ? "pushState" : "replaceState"](fits ? null : state, "", `#${fits ? query : tab}`);

@@ -205,8 +205,7 @@ export function describeSeedResults(
       first && `violates one of its own guarantees on seed ${first.seed}: ${first.reason}`,
     ]),
     ...describeUnmetExpectations(systems, listsPassed),
-    ...list(({ notComparable, missingFeatures, control, setup }) => [
-      ...(setup?.readWarnings ?? []).map((warning) => `has a warning: ${warning}`),
+    ...list(({ notComparable, missingFeatures, control }) => [
       notComparable && `was not compared, because ${notComparable}`,
       missingFeatures && `left out: ${describeMissingFeatures(missingFeatures)}`,
       control &&

@@ -83,10 +83,3 @@ test("a problem in a column that does not fit gets a second table", (t) => {
     /hot +onex+\n\n +case +twox+\n +hot +twox+\n$/,
   );
 });
-
-test("cases that reached the assumed timeout share one note", (t) => {
-  const result = createResult(["one", "two"], []);
-  const facts = { writes: { acknowledged: 0, checked: 0, losses: [] }, assumedTimeout: 1e6 };
-  const notes = listCaseNotes({ ...result, cases: result.cases.map((it) => ({ ...it, facts })) });
-  t.regex(notes.join("\n"), /all cases: attempts timed out after an assumed 1\ss; set client\.sdk/);
-});

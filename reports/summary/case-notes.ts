@@ -11,7 +11,6 @@ import {
   describeUnsent,
   formatOutageLength,
 } from "../../properties/outcome/fact-text.ts";
-import { describeAssumedTimeout } from "../../properties/outcome/finding-rows.ts";
 import { formatProblem } from "../../properties/outcome/findings.ts";
 import {
   describeAssumedDelay,
@@ -84,7 +83,6 @@ export function listCaseNotes(result: RunResult, omitsTopology = false): readonl
         add(`${subject} lag is ${describeAssumedDelay(lag)}`, noteRanks.assumption);
     }
     for (const text of describeAssumedValues(facts)) add(text, noteRanks.assumption);
-    for (const text of describeAssumedTimeout(facts)) add(text, noteRanks.assumption);
     for (const text of describeStandIns(each.faults)) add(text, noteRanks.assumption);
     for (const versions of facts.sdkVersions ?? []) add(versions, noteRanks.assumption);
     const unsent = facts.requests && describeUnsent(facts.requests);

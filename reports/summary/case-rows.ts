@@ -20,7 +20,7 @@ import {
   describeReadOutage,
   describeRequests,
 } from "../../properties/outcome/fact-text.ts";
-import { describeAssumedTimeout, listFindingRows } from "../../properties/outcome/finding-rows.ts";
+import { listFindingRows } from "../../properties/outcome/finding-rows.ts";
 import { capitalize, lowerFirst } from "../../properties/outcome/findings.ts";
 import { describeRecurrences } from "../../properties/outcome/incidents.ts";
 import { findEarlyStop, type OutcomeEntry } from "../../properties/outcome/outcome.ts";
@@ -103,7 +103,6 @@ export function listCaseLines(result: CaseResult): readonly LabeledLine[] {
     requests && describeDeniedRetries(requests),
     requests && describeOwnWriteConflicts(requests),
     ...describeAssumedValues(facts),
-    ...describeAssumedTimeout(facts),
     ...sdkVersions,
   ].filter((text) => text !== undefined);
   return [

@@ -35,6 +35,10 @@ import {
 import { type PreparedCase, prepare } from "../engine/runner/prepare/prepare.ts";
 import { onePartitionPeaks } from "../engine/runner/prepare/previous-peak.ts";
 import { hasRandomFaults } from "../engine/runner/prepare/random-faults.ts";
+import {
+  explainUnusedPreference,
+  rejectUnusedPreference,
+} from "../engine/runner/prepare/read-levels.ts";
 import { type CaseDetails, resultOnly, runCase } from "../engine/runner/run-case.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
 import type { ScriptOperation } from "../engine/shrinking/script.ts";
@@ -104,6 +108,7 @@ export function runColumn(
   const prepared = assembleWithFaults(assemble, faults);
   if (typeof prepared === "string") return skip(prepared);
   const { chosen, name: caseName, assembled } = prepared;
+  rejectUnusedPreference(setup.scenario, explainUnusedPreference(assembled));
   const sent: ScriptOperation[] = [];
   let details!: CaseDetails;
   const { result } = runCase(chosen, caseName, assembled, {
@@ -137,12 +142,10 @@ export function runColumn(
       reason: `no ${feature} (counted as not served)`,
     })),
   ];
-  const { readWarnings = [] } = assembled;
   const lateBy = Math.max(...result.properties.map((each) => each.lateBy ?? 0));
   const notes = [
     ...column.notes,
     ...(result.facts.sdkVersions ?? []).map((versions) => `its clients use ${versions}`),
-    ...readWarnings,
     ...(capacity && !capacity.isYes ? [`capacity answer: ${capacity.sentence.slice(0, -1)}`] : []),
     ...faultEffects.flatMap((each) => (each.reason ? describeUnusedFault(each) : [])),
     ...describeShortFault(assembled, summary.leadership),
@@ -156,7 +159,7 @@ export function runColumn(
     ...withExpectations(summary, details.expect, result),
     fingerprint: result.fingerprint,
     ...(faultEffects.length > 0 && { faultEffects }),
-    sample: sampleColumn(summary, result, describeSimulatedCase(prepared, column)),
+    sample: sampleColumn(summary, result, describeSimulatedCase(prepared)),
     evidence: seedEvidence([result]),
     ...(!setup.script && !summary.notComparable && { sentRequests: identifySentRequests(sent) }),
     setup: {
@@ -164,7 +167,6 @@ export function runColumn(
       ...describeLevel(setup.scenario, column),
       notes,
       ...(column.deploymentNotes.length > 0 && { deploymentNotes: column.deploymentNotes }),
-      ...(readWarnings.length > 0 && { readWarnings }),
     },
     ...(findAssumedDelay(result.facts, "index") && { isIndexLagAssumed: true }),
     ...(missingFeatures.length > 0 && { missingFeatures }),

@@ -20,6 +20,7 @@ import { getComparisonProfile } from "../systems/registry/databases.ts";
 import {
   applyChanges,
   hasReadSteps,
+  supportWorkloadLevels,
   withLevelSettings,
 } from "../systems/registry/level-settings.ts";
 import { findBaseCase, findLeaderZone, listWorkloads } from "./base-case.ts";
@@ -125,7 +126,9 @@ export function setUpColumn(scenario: Scenario, contender: Contender): Column {
 
 function withColumnLevel(scenario: Scenario, contender: Contender, ownCase?: Case): System {
   const { level = {} } = contender;
-  const system = ownCase?.system ?? withLeaderZone(contender.system, scenario);
+  const system =
+    ownCase?.system ??
+    supportWorkloadLevels(withLeaderZone(contender.system, scenario), listWorkloads(scenario));
   // The case of a scenario file already has its write level, and the user's settings on top of it.
   const { writes: _, ...readLevel } = level;
   const unapplied = level === ownCase?.column?.level ? readLevel : level;

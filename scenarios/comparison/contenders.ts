@@ -60,7 +60,7 @@ export interface Contender extends DeployedSystem {
  * a scenario file or of a user's scenario that has several, and otherwise
  * all databases and the scenario's own systems.
  *
- * @param defaultLevels returns the levels for a system that was named without one
+ * @param defaultLevels returns the levels of a system, if there is no list
  * @throws RangeError with the nearest name for an unknown system or level
  */
 export async function loadContenders(
@@ -70,9 +70,9 @@ export async function loadContenders(
 ): Promise<readonly Contender[]> {
   if (specs === undefined && comparesOwnCases(scenario))
     return [...listCaseContenders(scenario), ...(await listOmittedContenders(scenario))];
-  const known = [...listCustomSystems(scenario), ...listedSystems];
+  const custom = listCustomSystems(scenario);
   const contenders: Contender[] = [];
-  for (const spec of specs ?? known.map(({ name }) => name)) {
+  for (const spec of specs ?? [...custom, ...listedSystems].map(({ name }) => name)) {
     const entry = listCaseContenders(scenario).find(
       ({ name, ownCase }) => ownCase?.column && name.toLowerCase() === spec.toLowerCase(),
     );
@@ -81,7 +81,7 @@ export async function loadContenders(
       continue;
     }
     const [name = "", level] = spec.split(/:(.*)/s);
-    const listed = findSystem(name, known);
+    const listed = findSystem(name, custom);
     if (hasOwnCases(scenario)) {
       contenders.push(...(await selectCases(scenario, spec, listed)));
       continue;
@@ -89,7 +89,7 @@ export async function loadContenders(
     const loaded = await loadSystem(scenario, listed);
     // The list of all databases has families, and a column is named after the product that runs.
     const contender = specs ? loaded : { ...loaded, name: loaded.system.name };
-    const levels = level === undefined ? defaultLevels(listed) : [level];
+    const levels = level === undefined ? (specs ? undefined : defaultLevels(listed)) : [level];
     // A case from a scenario file already has the level that the user chose.
     const keepsLevel = level === undefined && contender.ownCase?.column !== undefined;
     if (levels === undefined || keepsLevel) contenders.push(contender);
@@ -145,12 +145,12 @@ function comparesOwnCases(scenario: Scenario): boolean {
   return cases.length > 1 || cases[0]?.column !== undefined;
 }
 
-function findSystem(name: string, known: readonly ListedSystem[]): ListedSystem {
-  const listed = known.find((each) => each.name.toLowerCase() === name.toLowerCase());
-  if (listed !== undefined) return listed;
-  const alias = findListedSystem(name.toLowerCase());
-  if (alias !== undefined) return { ...alias, name: name.toLowerCase() };
-  const names = [...new Set([...known.map((each) => each.name), ...systemNames])];
+function findSystem(name: string, custom: readonly ListedSystem[] = []): ListedSystem {
+  const own = custom.find((each) => each.name.toLowerCase() === name.toLowerCase());
+  if (own !== undefined) return own;
+  const listed = findListedSystem(name.toLowerCase());
+  if (listed !== undefined) return { ...listed, name: name.toLowerCase() };
+  const names = [...custom.map((each) => each.name), ...systemNames];
   throw new RangeError(`unknown system "${name}"${didYouMean(name, names)}`);
 }
 
@@ -168,7 +168,7 @@ function listCaseContenders(scenario: Scenario): readonly Contender[] {
 const listOmittedContenders = ({ omitted = [] }: Scenario): Promise<readonly Contender[]> =>
   Promise.all(
     omitted.map(async ({ name, reason }) => {
-      const system = await findSystem(name.split(/[: ]/)[0]!, listedSystems).load([]);
+      const system = await findSystem(name.split(/[: ]/)[0]!).load([]);
       return { name, system, deployment: {}, obstacle: reason };
     }),
   );

@@ -56,8 +56,7 @@ export async function deploySystem(
     listed.name === "dynamodb"
       ? await deployDynamoDb(scenario, listed, fileDefaults)
       : await deployOtherDatabase(scenario, listed, fileDefaults?.table);
-  if (fileDefaults === undefined)
-    return listed.name === "dynamodb" ? deployed : withoutSdkConnectionLimit(scenario, deployed);
+  if (fileDefaults === undefined) return deployed;
   // The file's replication, leader and member options apply to every system that has them.
   const { system } = deployed;
   const topologySettings = fileDefaults.layout
@@ -69,33 +68,18 @@ export async function deploySystem(
   const configure = (defaults = {}) =>
     system.with({ ...defaults, ...Object.fromEntries(topologySettings) });
   const fitted = fitDefault(system, topology, configure);
-  const client = deployed.deployment?.client ?? {};
   const texts = fileDefaults.readClient(system);
   return {
     ...deployed,
     system: configure(fitted && { [fitted.name]: fitted.value }) as SystemUnderTest,
     deployment: {
       ...deployed.deployment,
-      client:
-        Object.keys(texts).length === 0
-          ? client
-          : resolveClientOverrides(system, { client }, texts),
+      client: Object.keys(texts).length === 0 ? {} : resolveClientOverrides(system, texts),
     },
     unlisted: {
       lacksSettings: fileDefaults.hasSettings,
       fitted: fitted && `${fitted.name}=${fitted.value}`,
     },
-  };
-}
-
-/** The clients of a table have the connection limit of the AWS SDKs, which other drivers lack. */
-function withoutSdkConnectionLimit(scenario: Scenario, deployed: DeployedSystem): DeployedSystem {
-  const { table, client } = findBaseCase(scenario);
-  const hasOwnLimit = scenario.sharesConnectionLimit || !scenario.isDemonstration;
-  if (table === undefined || hasOwnLimit) return deployed;
-  return {
-    ...deployed,
-    deployment: { ...deployed.deployment, client: { ...client, maxConnections: 0 } },
   };
 }
 

@@ -43,7 +43,7 @@ export async function portScenario(scenario: Scenario, spec: string): Promise<Sc
   if (listedCase !== undefined) return selectFileCase(scenario, listedCase, spec);
   // No single case represents a file with `cases`, so all of them move to the system.
   if (hasOwnCases(scenario)) return moveAllCases(scenario, spec);
-  const contender = (await loadContenders(scenario, [spec], () => undefined))[0]!;
+  const contender = (await loadContenders(scenario, [spec]))[0]!;
   const { ownCase, name } = contender;
   // A user's own case for this system keeps its workload, faults and expectations.
   const isUsersCase = ownCase !== undefined && !scenario.isDemonstration;

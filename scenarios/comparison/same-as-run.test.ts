@@ -118,7 +118,7 @@ expect:
 test("the last second of a network partition counts toward its sides", async (t) => {
   const { first, result } = await runBoth(
     t,
-    `systems: [dynamodb-partition]
+    `systems: [dynamodb-partition:strong]
 faults: [{ at: 1s, isolate: c, for: 1s }]
 duration: 3s`,
   );

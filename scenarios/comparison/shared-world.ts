@@ -1,10 +1,5 @@
 /** The input that all systems in a comparison share: machines, clients, requests and faults. */
 
-import {
-  defaultReads,
-  hasDefaultReads,
-  withChosenReads,
-} from "../../sim/client/workload/default-reads.ts";
 import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import { canonicalText } from "../../sim/kernel/trace/canonical-text.ts";
@@ -63,18 +58,16 @@ export function prepareSharedSetup(
  */
 export function recordSharedRequests(setup: SharedSetup, seed: number): Script {
   const { scenario, baseCase, plannedFaults, randomFaults, maxEvents } = setup;
-  // The base case's read preference must not change the level of the other systems, and each system
-  // times the reads of `readBack` from its own acknowledgments.
-  const share = ({ readBack: _, ...workload }: Workload) => withChosenReads(workload);
+  // Each system times the reads of `readBack` from its own acknowledgments.
+  const share = ({ readBack: _, ...workload }: Workload) => workload;
   const cases = [mapWorkloads(baseCase, share)];
-  const { readWarnings, clientGroups } = setup.assembled;
-  const { assembled } =
-    readWarnings?.length || clientGroups.some(({ workload }) => workload.readBack)
-      ? prepare(
-          { ...mapWorkloads(scenario, share), cases },
-          { seed, changes: {}, probeLimit: maxEvents },
-        )[0]!
-      : setup;
+  const { clientGroups } = setup.assembled;
+  const { assembled } = clientGroups.some(({ workload }) => workload.readBack)
+    ? prepare(
+        { ...mapWorkloads(scenario, share), cases },
+        { seed, changes: {}, probeLimit: maxEvents },
+      )[0]!
+    : setup;
   const { topology, settle = defaultSettle } = withCaseSetup(scenario, baseCase);
   const faultFree = { ...assembled, schedule: [], faults: [] };
   const recorded = recordScript(
@@ -98,7 +91,6 @@ export function createReplay(scenario: Scenario, scenarioCase: Case, script: Scr
       ? {
           ...workload,
           original,
-          ...(hasDefaultReads(original) && defaultReads),
           ...(original.readBack && { readBack: original.readBack }),
         }
       : workload;

@@ -73,6 +73,8 @@ export interface DeployedTable extends DescribedTable {
   readonly isRestarted?: true;
   /** The user described no table, so this one is as large as the workload needs. */
   readonly isImplicit?: true;
+  /** No case of the file has a table, so the workload has the smaller defaults. */
+  readonly hasSmallLoad?: true;
   /** The options that the file's workload omits, with their defaults. `--workload` replaces them. */
   readonly assumedWorkload?: Readonly<Record<string, string>>;
   /** The workload of a scenario file as flags, if they can express it. */

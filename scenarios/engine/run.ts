@@ -31,6 +31,7 @@ import type { Assembled } from "./runner/prepare/assemble.ts";
 import { labelCase, listConfiguredCases } from "./runner/prepare/case-labels.ts";
 import { computeConfigHash } from "./runner/prepare/config-hash.ts";
 import { type PreparedCase, prepare } from "./runner/prepare/prepare.ts";
+import { explainUnusedPreference, rejectUnusedPreference } from "./runner/prepare/read-levels.ts";
 import { type CaseRun, startCase } from "./runner/run-case.ts";
 import { listShownIncidents } from "./runner/shown-causes.ts";
 import type { CaseFingerprint } from "./runner/simulate/case-fingerprint.ts";
@@ -163,6 +164,8 @@ export function planRun(
     probeLimit,
     roles: "in-run",
   });
+  for (const { assembled } of cases)
+    rejectUnusedPreference(scenario, explainUnusedPreference(assembled));
   const configHash = computeConfigHash(scenario, cases);
   const configured = listConfiguredCases(scenario, cases);
   const skipsMetrics =

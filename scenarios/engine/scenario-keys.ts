@@ -135,7 +135,6 @@ export const scenarioKeys = {
   skippedControlRuns: false,
   keepsIdenticalCases: false,
   extension: false,
-  sharesConnectionLimit: false,
   draws: false,
 } as const;
 

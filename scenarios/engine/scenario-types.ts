@@ -191,8 +191,6 @@ export interface Scenario {
   readonly hasEarlyFinalReads?: true;
   /** Set by `fuzz`: the run does not use the rest of `finalReads` once the reads have finished. */
   readonly endsAfterFinalReads?: boolean;
-  /** Other databases get the base case's `client.maxConnections`, as a demonstration file can ask. */
-  readonly sharesConnectionLimit?: true;
   /** Set by `applySetupRule`: the number of control runs that it has removed. */
   readonly skippedControlRuns?: number;
   /** Set by `--system`: a longer timeline that covers the failover, unless an option sets the times. */

@@ -1,6 +1,5 @@
 /** Splits a scenario file into descriptions that each have one system and no timeline. */
 
-import { getSettingValues, getSystemDriver } from "../../properties/contracts/system-checks.ts";
 import type { Variant } from "../../properties/results/study-result.ts";
 import type { UncheckedExpectation } from "../../properties/results/verdict.ts";
 import { canonicalText } from "../../sim/kernel/trace/canonical-text.ts";
@@ -14,7 +13,6 @@ import { isOwn, toUnchecked } from "../engine/overrides/own-expectations.ts";
 import { expandProfiles } from "../engine/overrides/profiles.ts";
 import { isBrokenOnPurpose } from "../engine/overrides/under-random-faults.ts";
 import { isPath, type ScenarioOrigin, selectPaths } from "../engine/overrides/variants.ts";
-import { findStrongReadCheck } from "../engine/runner/prepare/read-preference.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
 import { isObject, type JsonObject } from "../inputs/parsing.ts";
 import { splitCases } from "../scenario-file/cases.ts";
@@ -22,7 +20,6 @@ import { listCaseSettings, readControlTargets } from "../scenario-file/controls.
 import { parseScenarioDocument } from "../scenario-file/document.ts";
 import { applyEdits } from "../scenario-file/edits.ts";
 import { parseScenarioFile } from "../scenario-file/scenario-file.ts";
-import { getComparisonProfile } from "../systems/registry/databases.ts";
 
 export type FileContent = NonNullable<ScenarioOrigin["content"]>;
 
@@ -113,7 +110,7 @@ export async function listColumns(
       table: typeof data.table === "string" ? { file: data.table } : data.table,
       // The faults name machines, whose roles must not depend on the seed.
       topology: { ...topology, placement: "fixed" },
-      settings: omitIfEmpty({ ...pinReadLevel(each, settings), ...Object.fromEntries(settings) }),
+      settings: omitIfEmpty(Object.fromEntries(settings)),
       client: omitIfEmpty({ ...data.client, ...own.client, ...Object.fromEntries(client) }),
       workload,
       tenants: data.tenants,
@@ -161,16 +158,6 @@ export async function listColumns(
     ];
   });
   return { cases, columns, failureRates: file!.failureRates };
-}
-
-/** Most cells have no expectations, so a read preference would give them another read level. */
-function pinReadLevel({ system, expect }: Case, settings: readonly (readonly [string, unknown])[]) {
-  const { setting, defaultLevel } = getSystemDriver(system).readPreference ?? {};
-  const { readLevelSetting: name } = getComparisonProfile(system);
-  const isOpen = defaultLevel !== undefined && settings.some(([each]) => each === setting);
-  return name !== undefined && isOpen && findStrongReadCheck(expect)
-    ? { [name]: getSettingValues(system)[name] }
-    : {};
 }
 
 /** Selects the system's columns, or else moves each case to it. It must then have their settings. */

@@ -173,10 +173,7 @@ async function deployColumn(content: FileContent, column: MatrixColumn, hasPairs
   const table = chosen.table && { table: { ...chosen.table, assumedWorkload } };
   return {
     ...column,
-    simulated: describeSimulatedCase(
-      { ...prepared, chosen: { ...chosen, ...table } },
-      { changes: {} },
-    ),
+    simulated: describeSimulatedCase({ ...prepared, chosen: { ...chosen, ...table } }),
     description,
     start,
     hold,

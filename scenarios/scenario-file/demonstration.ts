@@ -3,7 +3,6 @@
  * `compare` and programs can replace its workload and faults.
  */
 
-import type { SystemUnderTest } from "../../properties/contracts/system-checks.ts";
 import { isOwn } from "../engine/overrides/own-expectations.ts";
 import { answersQuestion } from "../engine/runner/evaluate/answer.ts";
 import { resolveClientSettings } from "../engine/runner/prepare/client-settings.ts";
@@ -12,7 +11,6 @@ import { isObject } from "../inputs/parsing.ts";
 import type { Entry } from "./entry.ts";
 import { servesRequests } from "./expect/case-expectations.ts";
 import { demonstrationSchema } from "./schema/schema.ts";
-import type { FileColumn } from "./system-case.ts";
 
 /** Returns undefined if the file is not a demonstration. */
 export const readDemonstration = (entry: Entry | undefined) =>
@@ -42,7 +40,6 @@ export function toDemonstration(
     ...shared,
     cases,
     isDemonstration: true,
-    ...(read.cases.some(limitsConnections) && { sharesConnectionLimit: true }),
     ...(comparedQuestion && { comparedQuestion: comparedQuestion.line() }),
     ...(compared && { compared: comparedCase }),
   };
@@ -52,11 +49,6 @@ const keepRequirements = (each: Case): Case => ({
   ...each,
   expect: each.expect.filter(({ isRequired }) => isRequired),
 });
-
-function limitsConnections({ column, system }: Case): boolean {
-  const client = (column as FileColumn).forOthers.readClient(system as SystemUnderTest);
-  return "maxConnections" in client || "sdk" in client;
-}
 
 /** The expectations that a path has changed. Unlike the file's own, they apply to every setup. */
 const editedExpectations = new WeakSet<Expectation>();

@@ -89,6 +89,6 @@ function replaceValue(
 function expandShortForm(node: unknown, path: string): unknown {
   if (typeof node !== "string") return node;
   if (path === "systems") return [node];
-  if (path === "table") return { file: node };
+  if (/^(cases\.\d+\.)?table$/.test(path)) return { file: node };
   return /^systems\.\d+$/.test(path) ? { system: node } : node;
 }

@@ -48,14 +48,21 @@ export interface FileSetup {
   readonly hasDefaultDuration: boolean;
 }
 
-export function readFileSetup(file: Entry, readTableFile?: TableReader): FileSetup {
+/** @param isBesideTable another case of the file has a table, whose default load all cases get */
+export function readFileSetup(
+  file: Entry,
+  readTableFile?: TableReader,
+  isBesideTable = false,
+): FileSetup {
   const fields = file.fields(scenarioFileSchema);
   const { faults, lateHeals } = readFaultTimeline(fields.faults?.without(isTableAction));
   const steps = readTableActions(
     fields.faults?.items("a list", limits.faults).filter(isTableAction) ?? [],
   );
   const actions = steps.filter(changesTable);
-  const own = fields.table ? readTable(fields.table, readTableFile) : describeImplicitTable([]);
+  const own = fields.table
+    ? readTable(fields.table, readTableFile)
+    : { ...describeImplicitTable([]), ...(!isBesideTable && { hasSmallLoad: true as const }) };
   const regional = readRegions(own, readTableFields(fields.table), fields.topology);
   const table = applyTableActions(regional.table, actions);
   const planned = applyOperations(regional.layout, table, steps);
@@ -131,16 +138,13 @@ function withDefaultPlacement(layout: FileTopology, specs: readonly FaultSpec[])
 /** A file with a table uses the defaults of `my-table`. */
 function listAssumedOptions(
   table: DeployedTable,
-  { fields, workload }: FileWorkload,
+  { fields }: FileWorkload,
 ): readonly (readonly [option: string, value: string])[] {
-  if (table.isImplicit) return [];
+  if (table.hasSmallLoad) return [];
   const isUsed = {
     rate: fields.workers === undefined,
     writes: fields.requests === undefined,
     keys: true,
-    reads:
-      (workload.mix.get > 0 || Boolean(workload.readBack && !fields.index)) &&
-      fields.strongReads === undefined,
   };
   return (Object.keys(isUsed) as (keyof typeof isUsed)[])
     .filter((name) => isUsed[name] && fields[name] === undefined)
@@ -155,13 +159,13 @@ const describeClientRegion = ({ isImplicit, regions, everywhere }: DeployedTable
  * more. A table without a timeline runs for as long as in `my-table`.
  */
 function chooseDefaultDuration(
-  { isImplicit }: DeployedTable,
+  { hasSmallLoad }: DeployedTable,
   timeline: readonly TimelineEntry[],
 ): Duration {
   const ends = timeline.map(
     ({ kind, until }) => until + seconds(kind === "update-table" ? 180 : 60),
   );
-  return Math.max(seconds(isImplicit ? 30 : 10), ...ends) as Duration;
+  return Math.max(seconds(hasSmallLoad ? 30 : 10), ...ends) as Duration;
 }
 
 /** Every fault ends with the workload, so a later time would silently mean something else. */

@@ -164,7 +164,6 @@ test("a default number of replicas fits the given nodes", (t) => {
     ],
     [{ systems: "cassandra", ...nodes(2, 1), ...join }, { replicationFactor: "2" }],
     [{ systems: "mongodb", ...nodes(2, 2), settings: { shards: 2 } }, { membersPerShard: "2" }],
-    [{ systems: "postgresql", ...nodes(1) }, { synchronousStandbys: "0" }],
   ] as const) {
     const scenario = build(keys);
     t.like(getSettingValues(scenario.cases[0]!.system), expected);

@@ -128,7 +128,7 @@ test("an assumed setting that can decide an expectation is named", async (t) => 
     await parseScenario(`systems: cassandra\n${more}`, { onNote: (note) => notes.push(note) });
     return notes.join();
   };
-  t.regex(await listNotes("expect: {holds: linearizable}"), /assumes clockError=10ms/);
+  t.regex(await listNotes("expect: {holds: linearizable}"), /assumes clockError=1ms/);
   t.is(await listNotes("expect: {holds: linearizable}\nsettings: {clockError: 1ms}"), "");
   t.is(await listNotes(""), "");
 });

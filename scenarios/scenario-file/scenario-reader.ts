@@ -91,10 +91,12 @@ export function openSource(source: ScenarioSource, changes: ScenarioOrigin["edit
     if (known === undefined) tables.push({ from, described: source.options.readTable!(from) });
     return (known ?? tables.at(-1)!).described;
   };
+  const cases = splitCases(edited, edits);
+  const hasTable = cases.some(({ document }) => "table" in (document.data as object));
   const readSetup = (document: ParsedDocument) =>
-    readFileSetup(new Entry(document), source.options.readTable && readTable);
+    readFileSetup(new Entry(document), source.options.readTable && readTable, hasTable);
   const probeNotes = new ProbeNotes();
-  return splitCases(edited, edits).map((each) => ({
+  return cases.map((each) => ({
     ...each,
     source,
     edits,

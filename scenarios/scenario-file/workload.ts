@@ -37,10 +37,12 @@ export interface FileWorkload {
 }
 
 /** The defaults of a file without a table. */
-const plainWorkload = openLoop({
+const smallWorkload = openLoop({
   arrivals: poisson({ perSecond: 50 }),
   writes: 0.5,
+  reads: "eventual",
   keys: uniformKeys({ keys: 100 }),
+  finds: true,
 });
 
 /** Returns the flags that give `my-table` this workload, without its length. */
@@ -50,16 +52,14 @@ export function toPlanFlags({ options }: FileWorkload, table: DeployedTable): Wo
     length: _,
     ...others
   } = Object.fromEntries(Object.entries(options).map(([name, value]) => [name, toFlagText(value)]));
-  const plainFlags = {
+  const smallFlags = {
     rate: "50/s",
     keys: "100",
-    items: "0",
     itemBytes: "900B",
     ...(!options.requests && { writes: "0.5" }),
-    ...(!others.index && { reads: "strong" }),
   };
   return {
-    ...(table.isImplicit && plainFlags),
+    ...(table.hasSmallLoad && smallFlags),
     ...others,
     // `my-table` has a fixed number of clients in each Region.
     ...(clients && !table.everywhere && { clients }),
@@ -68,9 +68,9 @@ export function toPlanFlags({ options }: FileWorkload, table: DeployedTable): Wo
 
 function createBaseWorkload(table: DeployedTable): DrawnWorkload {
   const workload = createTableWorkload(table);
-  if (!table.isImplicit) return workload;
+  if (!table.hasSmallLoad) return workload;
   const { attributes, indexes } = workload;
-  return { ...plainWorkload, ...(attributes && { attributes }), ...(indexes && { indexes }) };
+  return { ...smallWorkload, ...(attributes && { attributes }), ...(indexes && { indexes }) };
 }
 
 interface WorkloadTiming {

@@ -3,10 +3,8 @@
 import { type SystemUnderTest, underTest } from "../../properties/contracts/system-checks.ts";
 import { mongodbChecks } from "../../properties/systems/mongodb/checks.ts";
 import type { System } from "../../sim/kernel/system.ts";
-import { omitUndefined } from "../../sim/parts/settings/omit-undefined.ts";
 import { acceptKeys, type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";
-import { acceptAliases, resolveAliases } from "../../sim/parts/settings/resolve-aliases.ts";
-import { hasName } from "../../sim/parts/settings/setting.ts";
+import { acceptAliases } from "../../sim/parts/settings/resolve-aliases.ts";
 import { mongodbDriver } from "../../sim/systems/mongodb/driver/driver.ts";
 import { settings } from "../../sim/systems/mongodb/settings.ts";
 import { mongodb as createSystem, type Options } from "../../sim/systems/mongodb/system.ts";
@@ -25,26 +23,11 @@ const optionKeys: OptionKeys<Options> = {
  */
 export function mongodb(options: Options = {}): SystemUnderTest {
   validateOptions("mongodb", options, optionKeys);
-  return withChecksAndDriver(
-    createSystem(options),
-    omitUndefined(resolveAliases("mongodb", options)),
-  );
+  return withChecksAndDriver(createSystem(options));
 }
 
-/**
- * Rebuilds the driver whenever the settings change, because the guarantees depend on them.
- *
- * @param given has the settings that the user has chosen, possibly under their native names
- */
-function withChecksAndDriver(system: System, given: object): SystemUnderTest {
-  const level = system.settings.find((each) => hasName(each, "strongReadLevel"))!;
-  const hasChosenLevel = Object.keys(given).some((name) => hasName(level, name));
-  return {
-    ...underTest(system, mongodbChecks, mongodbDriver(system.settings, hasChosenLevel)),
-    with: (changes) =>
-      withChecksAndDriver(system.with(changes), {
-        ...given,
-        ...resolveAliases("mongodb", changes),
-      }),
-  };
-}
+/** Rebuilds the driver whenever the settings change, because the guarantees depend on them. */
+const withChecksAndDriver = (system: System): SystemUnderTest => ({
+  ...underTest(system, mongodbChecks, mongodbDriver(system.settings)),
+  with: (changes) => withChecksAndDriver(system.with(changes)),
+});

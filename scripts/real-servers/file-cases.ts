@@ -48,7 +48,9 @@ async function readCase(file: FileEntry, caseIndex: number, leader?: string): Pr
       ? // Nothing is measured after the last response.
         { ending: { settle: "3s" } }
       : { ...pin(file), cases: file.cases?.map((each) => (each.topology ? pin(each) : each)) };
-  const all = await parseScenario(JSON.stringify({ ...file, ...changes }));
+  // The real servers start empty.
+  const empty = { workload: { ...file.workload, items: 0 } };
+  const all = await parseScenario(JSON.stringify({ ...file, ...changes, ...empty }));
   const chosen = all.cases[caseIndex]!;
   const { faults = all.faults, workload = all.workload! } = chosen;
   const { duration = all.duration, topology = all.topology } = chosen;

@@ -37,11 +37,6 @@ export interface Driver {
     readonly value?: string;
     /** The read levels that ignore the setting. */
     readonly primaryLevels: readonly string[];
-    /**
-     * Describes "eventual", which then replaces the default level of a workload: "the default
-     * read concern local". Omitted if the settings already choose the level of its reads.
-     */
-    readonly defaultLevel?: string;
   };
   /** Defaults to `plainRetries`. */
   readonly retries?: RetryPolicy;

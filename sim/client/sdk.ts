@@ -33,7 +33,13 @@ export function getClientSettingDefinitions(policy: RetryPolicy = plainRetries):
   const { timeout, ...retrySettings } = settings;
   const { usual: defaultSdk, figures: settingsBySdk, meaning, source } = sdks;
   const sdk = choice({ default: defaultSdk, words: Object.keys(settingsBySdk), meaning, source });
-  return { timeout, sdk, ...retrySettings, ...modeSettings };
+  const preset: Readonly<Record<string, unknown>> = mergeClientChanges(settingsBySdk[defaultSdk]);
+  return Object.fromEntries(
+    Object.entries({ timeout, sdk, ...retrySettings, ...modeSettings }).map(([name, each]) => [
+      name,
+      { ...each, default: preset[name] ?? each.default },
+    ]),
+  ) as Settings;
 }
 
 export interface SdkOptions {

@@ -11,7 +11,7 @@ export const clientSettings = {
     default: seconds(1),
     meaning: "How long a client waits for the response to one attempt.",
     source:
-      "assumption, unless client.sdk is set: Java has 30 s, botocore has 60 s and JavaScript has none (modeled as 15 min, about the 924.6 s of tcp_retries2 in Linux's ip-sysctl documentation)",
+      "set by client.sdk, or assumed for a system without SDKs: Java has 30 s, botocore has 60 s and JavaScript has none (modeled as 15 min, about the 924.6 s of tcp_retries2 in Linux's ip-sysctl documentation)",
   }),
   maxConnections: count({
     default: 0,

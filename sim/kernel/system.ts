@@ -83,6 +83,8 @@ export interface Deployment {
   readonly stored?: readonly Stored[];
   /** The machines of which a majority elects the leader, if there is one such group. */
   readonly voters?: readonly string[] | undefined;
+  /** The level of writes that specify none, if the machines decide it. */
+  readonly writeLevel?: string;
   /** All planned changes, each with the coverage mark that its node emits when it is complete. */
   readonly membership?: readonly (MembershipChange & { readonly mark: string })[] | undefined;
   /** By machine, the length of a `restart` fault that has none of its own. Defaults to 0. */

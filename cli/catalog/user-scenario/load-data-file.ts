@@ -125,7 +125,7 @@ export function getLoadedInputs(location: string) {
 async function selectNotes({ scenario, notes }: LoadedFile, systems: readonly string[]) {
   if (notes.every(({ system }) => system === undefined)) return notes;
   const { loadContenders } = await import("../../../scenarios/comparison/contenders.ts");
-  const contenders = await loadContenders(scenario, systems, () => undefined).catch((error) => {
+  const contenders = await loadContenders(scenario, systems).catch((error) => {
     // The caller reports an unknown system or level.
     if (error instanceof RangeError) return [];
     throw error;

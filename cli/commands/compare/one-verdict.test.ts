@@ -35,7 +35,7 @@ duration: 34s`;
 test("one file and seed have one CP or AP label in every command [check]", async (t) => {
   const { rows, columns } = await runEverywhere(
     t,
-    `systems: [dynamo, cassandra:ONE, cassandra:QUORUM, mongodb:majority+local, postgres]
+    `systems: [dynamo, cassandra:ONE, cassandra:QUORUM, mongodb:majority+local, postgres:on]
 topology: { leader: a }\n${partition}`,
   );
   t.deepEqual(
@@ -99,7 +99,7 @@ cases:
 });
 
 test("the oracle reports a fact, a label and a verdict that differ [check]", async (t) => {
-  const { run } = await runEverywhere(t, `systems: [dynamodb-partition]\n${partition}`);
+  const { run } = await runEverywhere(t, `systems: [dynamodb-partition:strong]\n${partition}`);
   const { facts, properties } = run.cases[0]!;
   Object.assign(facts.linearizability!, { verdict: "broken" });
   Object.assign(properties.find(({ name }) => name === "linearizable")!, { verdict: "broken" });
@@ -118,11 +118,11 @@ test("a study shows the label of its runs [check]", async (t) => {
   const { type, directory } = createTestCli(t);
   writeFileSync(
     join(directory, "a.yaml"),
-    `systems: [dynamodb-partition, cassandra:ONE]\n${partition}`,
+    `systems: [dynamodb-partition:strong, cassandra:ONE]\n${partition}`,
   );
   for (const [command, labels] of [
-    ["run", /partition \(CP\).*ONE \(AP\)/s],
-    ["compare", /\(CP\)\n +dynamodb-partition .*\(AP\)\n +cassandra:ONE /s],
+    ["run", /partition:strong \(CP\).*ONE \(AP\)/s],
+    ["compare", /\(CP\)\n +dynamodb-partition:strong .*\(AP\)\n +cassandra:ONE /s],
   ] as const) {
     const { out } = await type(command, "a.yaml", "--seeds", "1..2", "--no-report", "--jobs", "1");
     t.regex(out, labels);

@@ -219,8 +219,8 @@ test("a stale read is explained in the terms of each database", async (t) => {
       (read) => `${read} can be stale at these settings`,
     ),
   );
-  const onPrimary = { systems: ["postgres"], workload: { reads: "eventual" }, duration: "1s" };
-  const { postgres } = (await runAsJson(t, "compare f.json", onPrimary)).systems;
+  const onPrimary = { systems: ["postgres:on"], duration: "1s" };
+  const { "postgres:on": postgres } = (await runAsJson(t, "compare f.json", onPrimary)).systems;
   t.is(postgres.results.linearizable.result, "guaranteed");
 });
 

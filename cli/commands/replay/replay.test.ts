@@ -120,14 +120,14 @@ test("an edited event count is detected", async (t) => {
 
 test("a run from another version replays, with a note about the version", async (t) => {
   const made = recordedRun(t);
-  edit(made, (text) => text.replace(/"version": "[^"]+"/, '"version": "0.0.1"'));
+  edit(made, (text) => text.replace(/"version": "[^"]+"/, '"version": "9.0.1"'));
   const { code, out, err } = await made.type("replay", "run");
   t.is(code, 0);
   t.regex(
     err,
-    /^quorate: note: quorate 0\.0\.1.* wrote this file; quorate \d+\.\d+\.\d+ runs it .*\n$/,
+    /^quorate: note: quorate 9\.0\.1.* wrote this file; quorate \d+\.\d+\.\d+ runs it .*\n$/,
   );
-  t.notRegex(out, /0\.0\.1/);
+  t.notRegex(out, /9\.0\.1/);
 });
 
 test("without the recorded trace, a difference is detected but not located", async (t) => {

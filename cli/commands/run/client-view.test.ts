@@ -86,7 +86,8 @@ test("the time between requests is no outage of the majority side", async (t) =>
   const { facts, outcome } = await runFile(
     t,
     `systems: [dynamodb]
-workload: { rate: 2/s }
+client: { timeout: 1s }
+workload: { rate: 2/s, reads: strong, items: 0 }
 duration: 60s
 faults: [{ at: 5s, isolate: c, for: 50s }]`,
   );

@@ -40,7 +40,7 @@ test("expectations, comparisons, studies and pages name the run's deadline [slow
 });
 
 test("the outcome and the requests use the same word for a read level", async (t) => {
-  const { run, folder, read } = createFile(t, "{ systems: [postgres:local], duration: 1s }");
+  const { run, folder, read } = createFile(t, "{ systems: [postgres:local+strong], duration: 1s }");
   await run("--out", folder);
   t.is(JSON.parse(read("results.json")).cases[0].facts.staleness.reads, "eventual");
   const get = readQuorateHistory(read("history.jsonl"))[0]!.operations.find(

@@ -61,7 +61,7 @@ test("each topic has its setup and a picture of its cluster, under a title with 
   );
   t.regex(cap!.caption, /separates zone a from zones b, c\. .* this attempt is not served/);
   t.regex(cap!.alternative, /zone a: leader.*zone c: follower/);
-  t.is(cap!.count(".film-arrow"), 3, "the write, and two appends that are lost");
+  t.is(cap!.count(".film-arrow"), 1, "the request that cannot reach the leader");
   t.is(cap!.count(".film-cut"), 1);
 
   t.regex(gsi!.setup, / crashed\..*a GSI \(provisioned, 200 RCU and 10 WCU\).*gsiMinQueueSize=20/);

@@ -56,7 +56,7 @@ test("increments that a read and a put overwrite are reported as lost", async (t
   const { out, successes } = await run(
     t,
     `systems: [cassandra:QUORUM]
-workload: { rate: 200/s, keys: 1, requests: read-then-put }
+workload: { rate: 200/s, keys: 1, requests: read-then-put, items: 0 }
 duration: 1s`,
   );
   const lost = successes.filter(({ f }) => f === "put").length - successes.at(-1)!.value;

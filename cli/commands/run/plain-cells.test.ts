@@ -43,7 +43,7 @@ test.serial(
 );
 
 const partition = `systems: [dynamodb, "dynamo:R1W1", "cassandra:ONE"]
-workload: { rate: 10/s, writes: 50%, keys: 10 }
+workload: { rate: 10/s, writes: 50%, keys: 10, reads: strong }
 faults: [{ at: 2s, partition: [a, [b, c]], for: 60s }]
 duration: 64s
 metrics: [longestOutage, staleReads]`;
@@ -96,7 +96,7 @@ test.serial(
 
 test.serial("chosen metrics never hide lost writes [check]", async (t) => {
   const file = `systems: [dynamodb]
-workload: { rate: 20/s, writes: 80%, keys: 20 }
+workload: { rate: 20/s, writes: 80%, keys: 20, reads: strong, items: 0 }
 faults: [{ at: 1s, partition: [leader, followers], for: 3s }]
 duration: 5s
 cases: [{ name: one, settings: { writeQuorum: 1 } }, { name: two }]

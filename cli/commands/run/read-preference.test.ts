@@ -3,48 +3,37 @@ import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { createTestCli } from "../../commands.test-helper.ts";
 
-async function runCommand(t: ExecutionContext, command: string, keys = "") {
+async function runCommand(t: ExecutionContext, command: string) {
   const cli = createTestCli(t);
-  const file = `systems: [mongodb]\nworkload: { rate: 20/s, keys: 2 }\nduration: 2s\n${keys}`;
-  writeFileSync(join(cli.directory, "f.yaml"), file);
+  writeFileSync(
+    join(cli.directory, "f.yaml"),
+    `systems: [mongodb]
+settings: { readPreference: secondary, maxApplyDelay: 300ms }
+workload: { rate: 20/s, keys: 2 }
+duration: 2s`,
+  );
   const [name, ...flags] = command.split(" ");
-  const { code, out, err } = await cli.type(name!, "f.yaml", ...flags);
-  t.is(code, 0, err);
-  return `${out}${err}`.replace(/\s+/g, " ");
+  const { code, out, err } = await cli.type(name!, "f.yaml", ...flags, "--jobs", "1");
+  return { code, text: `${out}${err}`.replace(/\s+/g, " ") };
 }
-
-const lagging = "settings: { readPreference: secondary, maxApplyDelay: 300ms }";
-const usesLocal = /with readPreference=secondary, reads use the default read concern local/;
-const hasNoEffect = /readPreference=secondary has no effect/;
 
 for (const command of [
   "run --seed 1 --no-report",
-  "run --seeds 1..2 --vary readPreference=primary,secondary --jobs 1",
-  "sweep --seeds 1..2 --jobs 1",
-  "compare --seed 1 --no-report --jobs 1",
-  "compare --seeds 1..2 --no-report --jobs 1",
+  "run --seeds 1..2 --vary readPreference=primary,secondary",
+  "sweep --seeds 1..2",
+  "compare --seed 1 --no-report",
 ]) {
-  test(`${command} says how a read preference affects the read level [check]`, async (t) => {
-    const keys = command.includes("--vary") ? "" : lagging;
-    t.regex(await runCommand(t, command, keys), usesLocal);
-    t.regex(await runCommand(t, `${command} --reads strong`, keys), hasNoEffect);
+  test(`${command} rejects a read preference that no read follows [check]`, async (t) => {
+    t.is((await runCommand(t, command)).code, 0);
+    const { code, text } = await runCommand(t, `${command} --reads strong`);
+    t.is(code, 254, text);
+    t.regex(text, /readPreference=secondary has no effect/);
   });
 }
 
-test("a read preference changes only its own column of a comparison [slow]", async (t) => {
-  const command = "compare --seed 1 --no-report --jobs 1 --json --systems mongodb,dynamodb";
-  const { mongodb, dynamodb } = JSON.parse(await runCommand(t, command, lagging)).systems;
-  t.regex(mongodb.setup.readWarnings[0], usesLocal);
-  t.deepEqual([mongodb.linearizable, dynamodb.linearizable], ["broken", "holds"]);
-});
-
-test("cases with different read levels under a preference are not merged", async (t) => {
-  const cases = "cases: [{ name: default }, { name: chosen, workload: { reads: strong } }]";
-  const text = await runCommand(
-    t,
-    "run --seed 1 --no-report --set readPreference=secondary",
-    cases,
-  );
-  t.regex(text, usesLocal);
-  t.regex(text, hasNoEffect);
+test("a preset keeps the read level of the workload that it replaces [slow]", async (t) => {
+  const command = "run --seed 1 --no-report --workload preset:ycsb-a --scale 0.05";
+  const { code, text } = await runCommand(t, command);
+  t.is(code, 0, text);
+  t.regex(text, /MongoDB \(majority writes, local reads\)/);
 });

@@ -11,8 +11,7 @@ async function run(t: ExecutionContext, file: string, ...flags: string[]) {
   const command = ["run", "f.yaml", "--seed", "1", "--no-report", "--json", ...flags];
   const { code, out, err } = await cli.type(...command);
   t.not(out, "", err);
-  const { fingerprint, cases } = JSON.parse(out);
-  return { code, fingerprint, warnings: `${cases[0].warnings}` };
+  return { code, fingerprint: JSON.parse(out).fingerprint };
 }
 
 const standby = "systems: [postgres:local]\nsettings: { standbyReads: on, applyDelay: 500ms }";
@@ -27,7 +26,6 @@ for (const [name, system] of Object.entries({ standby, secondary }))
       const judged = await run(t, `${system}\n${readBack()}\nexpect: { holds: ${check} }`);
       t.deepEqual([plain.code, judged.code], [0, 1]);
       t.is(judged.fingerprint, plain.fingerprint);
-      t.regex(judged.warnings, /and can be stale/);
     });
 
 test("a limit on strong reads does not take the reads of another expectation to the primary", async (t) => {
@@ -38,10 +36,13 @@ test("a limit on strong reads does not take the reads of another expectation to 
 });
 
 for (const [name, system, keys, check] of [
-  ["strong reads with standbys", standby, "reads: strong", "no-stale-reads"],
-  ["strong reads with secondaries", secondary, "reads: strong", "no-stale-reads"],
   ["reads from the primary", "systems: [postgres:local]", "", "no-stale-reads"],
-  ["a check of strong reads", standby.replace(":local", ""), "", "strong-reads-linearizable"],
+  [
+    "a check of strong reads",
+    standby.replace(":local", ":on"),
+    "strongReads: 50%",
+    "strong-reads-linearizable",
+  ],
   [
     "remote_apply on all standbys",
     "systems: [postgres:remote_apply]\nsettings: { standbyReads: on, synchronousStandbys: 2 }",

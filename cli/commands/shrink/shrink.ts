@@ -13,7 +13,7 @@ import { getLoadOptions } from "../../options/parameter-flag.ts";
 import { applyScenarioOptions } from "../../options/scenario-options.ts";
 import { sdkOption } from "../../options/sdk-flag.ts";
 import { chooseRunSeed } from "../../options/seed.ts";
-import { collect, resolveChanges } from "../../options/settings.ts";
+import { collect } from "../../options/settings.ts";
 import { systemOption } from "../../options/system-flag.ts";
 import { validateRun } from "../../options/validate-run.ts";
 import { rejectVary } from "../../options/vary.ts";
@@ -39,7 +39,7 @@ import { findCase } from "../export/content.ts";
 import { locateScenario } from "../replay/run-sources.ts";
 import { readStoredArgument, scenarioOption } from "../replay/stored-argument.ts";
 import {
-  noteOtherVersion,
+  loadStoredScenario,
   rejectUnrepeatable,
   withVersionAdvice,
 } from "../replay/stored-version.ts";
@@ -138,14 +138,10 @@ async function readTask(io: Io, name: string, flags: Flags, command: Command): P
   if (run.shrunk) throw new UsageError(`cannot shrink ${name}: it is the run of a shrunk file`);
   if (run.workload !== undefined)
     throw new UsageError(`cannot shrink ${name}: shrink does not support a run with --workload`);
-  noteOtherVersion(io, run);
   const source = locateScenario(io, run, stored);
   const sharedOptions = await rejectUnrepeatable(run, async () => {
-    const { directory, scenario, inputs } = source;
-    const previewIo = { scenarios: io.scenarios, directory };
-    const preview = await findScenario(previewIo, scenario, { ...run, ...inputs });
-    const options = { ...run, changes: resolveChanges(run.changes, preview) };
-    validateOptions(preview, options);
+    const { scenario, stored: options } = await loadStoredScenario(io, run, stored);
+    validateOptions(scenario, options);
     return options;
   });
   return { ...source, seed: run.seed, sharedOptions, origin: run };

@@ -84,11 +84,9 @@ export function readSweep(io: Io, scenarios: readonly Scenario[], flags: SweepFl
   const warnings = new Set<string>();
   for (const scenario of configuredScenarios) {
     validateRun(scenario, sharedOptions, { skipsSize: isStudy(scenario, flags) });
-    for (const { faultWarnings, readWarnings } of previewCases(scenario, sharedOptions.changes)) {
+    for (const { faultWarnings } of previewCases(scenario, sharedOptions.changes)) {
       if (scenario.randomFaults?.kinds !== undefined)
         for (const each of faultWarnings) warnings.add(each);
-      // A study reports those of each variant instead.
-      if (!isStudy(scenario, flags)) for (const each of readWarnings) warnings.add(each);
     }
   }
   for (const warning of warnings) io.err.write(`warning: ${warning}\n`);

@@ -124,7 +124,7 @@ export const samples: Readonly<Record<string, readonly [value: unknown, needs?: 
   "workload.filter": ["state", { ...indexed, "workload.requests": "put=1,scan=1" }],
   "workload.limit": [1, sorted],
   "workload.segments": [3, { "workload.requests": "put=1,scan=1" }],
-  "workload.reads": ["eventual"],
+  "workload.reads": ["strong"],
   "workload.clients": [12],
   "workload.length": ["2s", { duration: undefined, "workload.length": "1s" }],
   "workload.workers": [2, { ...closedLoop, "workload.workers": 1 }],

@@ -29,7 +29,7 @@ test("a copy's check fails under a setting that gives up its guarantee [check]",
   };
   const { type } = createProject(t, { "a.yaml": JSON.stringify(file) });
   t.is((await type(`run a.yaml ${once}`)).code, 0);
-  t.regex((await type(`run a.yaml ${once} --set writeConcern=1`)).text, /broken.*lost 28 of/);
+  t.regex((await type(`run a.yaml ${once} --set writeConcern=1`)).text, /broken.*lost 28 among/);
 });
 
 test("a module's check fails under a workload flag, and is named under other faults [check]", async (t) => {

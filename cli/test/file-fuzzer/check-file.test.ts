@@ -160,10 +160,10 @@ test("a read outage that outlasts the write outage must be reported", async (t) 
       requests: { "read-then-put": 2, "transact-put": 2, get: 1 },
       keys: 20,
       reads: "strong",
+      items: 0,
     },
     client: { timeout: "500ms", attempts: 1 },
     faults: [{ at: "2s", crash: "leader", for: "30s" }],
-    settings: { readPreference: "nearest" },
     duration: "45s",
   };
   const run = ((await runFile(createTestCli(t), file, 92040)) as FileRun).cases[0]!;

@@ -16,12 +16,18 @@ import { groupByRole } from "../../contracts/fault-target-checks.ts";
 import type { RunConditions } from "../../contracts/guarantee.ts";
 import { listQueriedIndexes } from "../../contracts/index-definition.ts";
 import type { World } from "../../contracts/property.ts";
+import { resolveReadLevel } from "../../contracts/setup-checks.ts";
 import type { Highlight, RoleStatus, SystemChecks } from "../../contracts/system-checks.ts";
 import type { VersionRecorder } from "../../contracts/version-recorder.ts";
 import type { Columns, VersionStamp } from "../../results/example-data.ts";
 import { messageGroups } from "../../results/message-groups.ts";
 import { describeCassandraCopies } from "./copies.ts";
-import { explainRingChange, explainWeakFinalReads, overlapsAllWrites } from "./exemptions.ts";
+import {
+  explainRingChange,
+  explainWeakFinalReads,
+  explainWeakReads,
+  overlapsAllWrites,
+} from "./exemptions.ts";
 import { countHints } from "./finals/cassandra-hints-drain.ts";
 import { cassandraGuarantees } from "./guarantees.ts";
 import { cassandraBatchesAreAtomic } from "./invariants/cassandra-batches-are-atomic.ts";
@@ -162,13 +168,14 @@ export const highlights: readonly Highlight[] = [
 /** The checks for Cassandra, which does not guarantee a single order of reads and writes. */
 export const cassandraChecks: SystemChecks = withEstimatedDeadlines({
   getTitle: () => "Cassandra",
-  listAssumedDefaults(_, { hasDefaultReads, hasDefaultWrites, isUnset }) {
-    const requests = [
-      ...(hasDefaultReads && isUnset("strongReadLevel") ? ["reads"] : []),
-      ...(hasDefaultWrites && isUnset("writeConsistency") ? ["writes"] : []),
-    ].join(" and ");
-    return requests ? [`QUORUM ${requests} (the drivers' default is cassandra:LOCAL_ONE)`] : [];
-  },
+  describeLevels: (settings, { reads, writes }) => ({
+    writes: writes.map((level = settings.writeConsistency!) => level),
+    reads: reads.map((level) => resolveReadLevel(level, settings)),
+  }),
+  suggestLevel: (run) =>
+    run.settings.writeConsistency === "LOCAL_ONE"
+      ? { reason: explainWeakReads(run, false), level: "cassandra:QUORUM" }
+      : undefined,
   invariants: [
     cassandraWritesMeetConsistencyLevel,
     cassandraLatestWriteWins,

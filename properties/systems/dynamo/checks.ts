@@ -79,11 +79,9 @@ const readFinalState: NonNullable<SystemChecks["readFinalState"]> = ({ world, fa
 /** The checks for Dynamo, which does not guarantee a single order of reads and writes. */
 export const dynamoChecks: SystemChecks = withEstimatedDeadlines({
   getTitle: () => "Dynamo",
-  // Dynamo has no default: each service chose its own quorums.
-  listAssumedDefaults: (settings, { isUnset }) => [
-    ...(isUnset("readQuorumSize") ? [`R=${settings.readQuorumSize}`] : []),
-    ...(isUnset("writeQuorumSize") ? [`W=${settings.writeQuorumSize}`] : []),
-  ],
+  describeLevels: ({ readQuorumSize, writeQuorumSize }) => ({
+    quorums: [`R${readQuorumSize}W${writeQuorumSize}`],
+  }),
   invariants: [
     dynamoWritesReachWDisks,
     dynamoAcknowledgedVersionsSurvive,

@@ -50,7 +50,7 @@ import { findKeySalt, locateFleetItems } from "./groups/fleet-groups.ts";
 import { nameLeader, trackPartitions } from "./groups/partition-tracker.ts";
 import { RangeIndex } from "./groups/range-index.ts";
 import { findNewestReplica, listReplicationGroups } from "./groups/replication-groups.ts";
-import { dynamodbGuarantees } from "./guarantees.ts";
+import { dynamodbGuarantees, strongReadExemption } from "./guarantees.ts";
 import { listIndexes } from "./indexes/index-definitions.ts";
 import { invariantExemptions } from "./invariant-exemptions.ts";
 import { getLeaseEnd } from "./leader-lease-end.ts";
@@ -195,11 +195,18 @@ const faultTargets: FaultTargetChecks = {
   nameLeader,
 };
 
+const eventualReadReason = "an eventually consistent read can be stale at these settings";
+
 export const dynamodbChecks: SystemChecks = withEstimatedDeadlines({
   getTitle: () => "DynamoDB",
   listUnguaranteed,
-  listAssumedDefaults: (_, { hasDefaultReads }) =>
-    hasDefaultReads ? ["strong reads (DynamoDB's default is eventual)"] : [],
+  describeLevels: (_, { reads }) => ({ reads }),
+  // A GSI has no strongly consistent reads.
+  suggestLevel: (run) =>
+    strongReadExemption(run) ||
+    run.history.operations.some(({ range }) => range?.index !== undefined)
+      ? undefined
+      : { reason: eventualReadReason, level: "dynamodb:strong" },
   invariants,
   invariantExemptions,
   guarantees: dynamodbGuarantees,
@@ -209,7 +216,7 @@ export const dynamodbChecks: SystemChecks = withEstimatedDeadlines({
     consumersCaughtUp,
     noStaleRowsInQueries,
   ],
-  explainWeakRead: () => "an eventually consistent read can be stale at these settings",
+  explainWeakRead: () => eventualReadReason,
   readFinalState,
   listIndexes,
   listTableFeatures,

@@ -91,7 +91,7 @@ const listLocalIndexes = ({ world }: RunConditions): LocalIndex[] =>
 
 const hasGlobalTable = hasTable(({ replica }) => replica !== undefined);
 
-const strongReadExemption = anyOf(unsafeQuorum, unsafeLeases, (run) =>
+export const strongReadExemption = anyOf(unsafeQuorum, unsafeLeases, (run) =>
   hasGlobalTable(run) ? "a global table is only eventually consistent across Regions" : undefined,
 );
 const recoveryExemption = anyOf(unsafeQuorum, lostGroup, drainedGroup);

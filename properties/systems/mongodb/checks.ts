@@ -15,6 +15,8 @@ import { explainLyingDisk } from "../../checks/exemptions/disk-exemptions.ts";
 import { withEstimatedDeadlines } from "../../contracts/estimated-deadlines.ts";
 import { groupByRole } from "../../contracts/fault-target-checks.ts";
 import type { InvariantExemption } from "../../contracts/guarantee.ts";
+import { explainWeakLevel } from "../../contracts/read-checks.ts";
+import { resolveReadLevel } from "../../contracts/setup-checks.ts";
 import type { SystemChecks } from "../../contracts/system-checks.ts";
 import {
   describeMongodbCopies,
@@ -81,12 +83,14 @@ const explainSlowClock: InvariantExemption["exemption"] = (run, failedAt) => {
 
 export const mongodbChecks: SystemChecks = withEstimatedDeadlines({
   getTitle: () => "MongoDB",
-  listAssumedDefaults({ writeConcern }, { hasDefaultReads, isUnset }) {
-    const level = isUnset("writeConcern") ? "local" : `${writeConcern}+local`;
-    return hasDefaultReads && isUnset("strongReadLevel")
-      ? [`linearizable reads (MongoDB's default is local, as in mongodb:${level})`]
-      : [];
-  },
+  describeLevels: (settings, { reads, writes }) => ({
+    writes: writes.map((level = settings.writeConcern!) => level),
+    reads: reads.map((level) => resolveReadLevel(level, settings)),
+  }),
+  suggestLevel: ({ settings }) =>
+    settings.readPreference === "primary"
+      ? { reason: explainWeakLevel("eventual", settings), level: "mongodb:majority+linearizable" }
+      : undefined,
   invariants: [
     mongodbWritesMeetWriteConcern,
     mongodbMajorityWritesSurvive,

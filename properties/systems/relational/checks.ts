@@ -10,7 +10,12 @@ import { groupByRole } from "../../contracts/fault-target-checks.ts";
 import type { SystemChecks } from "../../contracts/system-checks.ts";
 import { describeRelationalCopies } from "./copies.ts";
 import { readFinalState, recordJobCommits } from "./final-state.ts";
-import { explainClockError, relationalGuarantees, relationalTiming } from "./guarantees.ts";
+import {
+  asynchronousReason,
+  explainClockError,
+  relationalGuarantees,
+  relationalTiming,
+} from "./guarantees.ts";
 import { relationalCommitsMeetDurabilityLevel } from "./invariants/relational-commits-meet-durability-level.ts";
 import { relationalIndexesNeverLag } from "./invariants/relational-indexes-never-lag.ts";
 import { relationalLeaderLockIsHonored } from "./invariants/relational-leader-lock-is-honored.ts";
@@ -27,17 +32,26 @@ import * as pictures from "./visualization.ts";
 
 export const relationalChecks: SystemChecks = withEstimatedDeadlines({
   getTitle: ({ engine }) => (engine === "mysql" ? "MySQL" : "PostgreSQL"),
-  listAssumedDefaults({ engine }, { hasDefaultWrites, isUnset }) {
-    const [failover, standby] =
-      engine === "mysql"
-        ? [
-            "a failover manager like Patroni",
-            "one semisynchronous replica (asynchronous: mysql:local)",
-          ]
-        : ["failover by Patroni", "one synchronous standby (asynchronous: postgres:local)"];
-    const isOpen = ["synchronousCommit", "synchronousStandbys", "replicationMode"].every(isUnset);
-    return hasDefaultWrites && isOpen ? [failover, standby] : [failover];
+  describeLevels({ engine, synchronousCommit, synchronousStandbys, standbyReads }, requested) {
+    const commits = requested.writes.map((level = synchronousCommit!) => level);
+    const synchronous = engine === "mysql" ? "semisynchronous" : "synchronous";
+    return {
+      replication: commits.map((level) =>
+        synchronousStandbys === "0" || level === "off" || level === "local"
+          ? "asynchronous"
+          : synchronous,
+      ),
+      commits: commits.flatMap((level) =>
+        level === "on" || level === "local" ? [] : level === "off" ? "unflushed" : level,
+      ),
+      reads: standbyReads === "on" && requested.reads.includes("eventual") ? ["standby"] : [],
+    };
   },
+  listAssumedDefaults: ({ engine }) => [
+    engine === "mysql" ? "a failover manager like Patroni" : "failover by Patroni",
+  ],
+  suggestLevel: ({ settings }) =>
+    settings.engine === "mysql" ? undefined : { reason: asynchronousReason, level: "postgres:on" },
   invariants: [
     relationalCommitsMeetDurabilityLevel,
     relationalSynchronousCommitsSurvive,

@@ -184,6 +184,8 @@ const explainJobs = ({ world }: RunConditions): string | undefined =>
 const isSingleServer = ({ world }: RunConditions): boolean =>
   world.instancesOf(server).filter(({ state }) => !state.isWitness).length === 1;
 
+export const asynchronousReason = "a failover can lose commits because replication is asynchronous";
+
 function explainUnsafeCommits({ settings, history }: RunConditions, needsOnlyOwnDisk: boolean) {
   for (const operation of history.operations) {
     if (!isWrite(operation) && operation.parts === undefined) continue;
@@ -192,8 +194,7 @@ function explainUnsafeCommits({ settings, history }: RunConditions, needsOnlyOwn
     if (!isSafe) return `a failover can lose commits with synchronous_commit = ${level}`;
   }
   if (needsOnlyOwnDisk) return undefined;
-  if (settings.synchronousStandbys === "0")
-    return "a failover can lose commits because replication is asynchronous";
+  if (settings.synchronousStandbys === "0") return asynchronousReason;
   if (settings.synchronousMode === "off")
     return "with synchronousMode off, a standby that lacks commits can be promoted";
   return undefined;

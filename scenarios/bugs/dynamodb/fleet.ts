@@ -201,6 +201,7 @@ function buildScenario(bug: string, reproduction: Reproduction): Scenario {
   const { capacity, table, system, faults = [], judged: extraChecks = [], tenants } = reproduction;
   const tables = [{ name: "orders", capacity, partitions: 1, ...table }];
   return scenario({
+    client: { timeout: seconds(1), maxConnections: 0 },
     name: `shows-${bug}`,
     question: `Is the injected bug "${bug}" caught?`,
     source: "bugs.ts",

@@ -176,6 +176,7 @@ function buildScenario(
   { faults = [], kinds, intensity = 3, system = {}, perSecond = 100 }: GroupReproduction,
 ): Scenario {
   return scenario({
+    client: { timeout: seconds(1), maxConnections: 0 },
     name: `shows-${bug}`,
     question: `Is the injected bug "${bug}" caught?`,
     source: "bugs.ts",

@@ -195,7 +195,7 @@ export function resolveInput(described: Partial<DescribedTable>, options: CaseOp
       (demand?.groups.flatMap(({ clients }) => clients).length ||
         topology.zones.reduce((sum, { clients = 0 }) => sum + clients, 0)),
     config,
-    client: resolveClientSettings(system, deployment, clientChanges),
+    client: resolveClientSettings(system, {}, clientChanges),
     changes,
   };
 }

@@ -7,7 +7,7 @@ import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { zipf } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { networkPartition } from "../../../sim/faults/cut.ts";
-import { seconds } from "../../../sim/kernel/time.ts";
+import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { cassandraAt, judgedAsLinearizable } from "../../systems/cassandra.ts";
@@ -108,7 +108,7 @@ export default scenario({
     },
     {
       name: "Cassandra, QUORUM",
-      system: judgedAsLinearizable(cassandraAt("QUORUM")),
+      system: judgedAsLinearizable(cassandraAt("QUORUM", { clockError: ms(10) })),
       expect: [
         holds(minorityRejectsWrites),
         breaks(linearizable, "a write timestamped by a lagging clock loses to an earlier write"),

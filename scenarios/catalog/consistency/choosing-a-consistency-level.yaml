@@ -4,7 +4,7 @@ source: Cassandra's manual, consistency levels; developer guide, read consistenc
 
 systems: [{ system: cassandra, settings: { clockError: 0s } }]
 topology: { warmStart: false, placement: fixed }
-workload: { clients: 12, rate: 400/s, writes: 50%, reads: strong, keys: 8 }
+workload: { clients: 12, rate: 400/s, writes: 50%, reads: strong, keys: 8, items: 0 }
 duration: 5s
 ending: { settle: 10s }
 expect: { holds: [all-served] }
@@ -14,7 +14,7 @@ cases:
     settings: &settings { writeConsistency: ONE, strongReadLevel: ONE, eventualReadLevel: ONE }
     expect: { holds: [cassandra-replicas-converge], events: { write-acknowledged: 800 } }
   - name: Cassandra, QUORUM
-    settings: { eventualReadLevel: QUORUM }
+    settings: { writeConsistency: QUORUM, eventualReadLevel: QUORUM }
     expect:
       holds: [cassandra-replicas-converge]
       metrics:
@@ -54,7 +54,7 @@ cases:
       violated:
         no-stale-reads: the single replica that responds may not have the write yet
   - name: Cassandra, QUORUM, hot key
-    settings: { eventualReadLevel: QUORUM }
+    settings: { writeConsistency: QUORUM, eventualReadLevel: QUORUM }
     workload: { rate: 1500/s, keys: 1 }
     duration: 3s
     expect:

@@ -5,7 +5,7 @@ source: DynamoDB's paper (ATC '22), §6.2 (leader lease); Ongaro 2014, §6.4.1 (
 
 systems: [dynamodb-partition]
 topology: { leader: a, warmStart: false, placement: fixed }
-workload: { clients: 30, rate: 600/s, writes: 50%, reads: strong, keys: zipf:0.99:20 }
+workload: { clients: 30, rate: 600/s, writes: 50%, reads: strong, keys: zipf:0.99:20, items: 0 }
 duration: 14s
 expect: { holds: [strong-reads-linearizable, acknowledged-writes-survive] }
 

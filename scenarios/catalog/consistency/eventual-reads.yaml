@@ -4,7 +4,7 @@ source: DynamoDB's paper (ATC '22), §3 (any storage replica); developer guide, 
 
 systems: [dynamodb-partition]
 topology: { leader: a, warmStart: false, placement: fixed }
-workload: { clients: 15, rate: 500/s, writes: 50%, keys: zipf:1.2:20 }
+workload: { clients: 15, rate: 500/s, writes: 50%, keys: zipf:1.2:20, items: 0 }
 duration: 8s
 ending: { settle: 3s }
 expect: { holds: [all-served, consumed-capacity-is-correct, no-stale-reads] }

@@ -5,7 +5,7 @@ source: Abadi, IEEE Computer, February 2012 (PACELC); DynamoDB's paper (ATC '22)
 systems: [{ system: dynamodb-partition, settings: { firstLeader: a } }]
 topology: { warmStart: false, placement: fixed }
 # Each key is written 50 times per second, so that stale reads occur.
-workload: { clients: 12, rate: 1000/s, writes: 50%, reads: strong, keys: 10 }
+workload: { clients: 12, rate: 1000/s, writes: 50%, reads: strong, keys: 10, items: 0 }
 duration: 3s
 
 cases:

@@ -9,7 +9,7 @@ settings: { writeTimeout: 1s }
 topology: { zones: { a: { clients: 4 }, b: { clients: 0 }, c: { clients: 0 } }, warmStart: false, placement: fixed }
 # Writes pause as the partition starts, because a write in flight at that moment could still reach the secondaries. Few
 # keys are written twice.
-workload: { rate: [20/s:1.9s, 0/s:150ms, 20/s], writes: 100%, keys: 400 }
+workload: { rate: [20/s:1.9s, 0/s:150ms, 20/s], writes: 100%, keys: 400, items: 0 }
 duration: 30s
 ending: { settle: 10s }
 expect: { holds: [acknowledged-writes-survive, timed-out-writes-are-absent] }

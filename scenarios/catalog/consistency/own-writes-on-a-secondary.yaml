@@ -7,7 +7,7 @@ systems: [mongodb]
 # This is the apply delay of a busy secondary. An idle one applies a write before the next request arrives.
 settings: { maxApplyDelay: 20ms }
 topology: { warmStart: false, placement: fixed }
-workload: { workers: 1, thinkTime: 5ms, writes: 50%, reads: eventual, keys: 5 }
+workload: { workers: 1, thinkTime: 5ms, writes: 50%, reads: eventual, keys: 5, items: 0 }
 duration: 2s
 ending: { settle: 10s }
 expect: { holds: [eventual-reads-are-monotonic] }

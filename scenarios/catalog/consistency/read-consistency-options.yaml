@@ -13,6 +13,7 @@ workload:
   rate: 200/s
   requests: { get: 0.5, put: 0.3, add-one: 0.1, delete: 0.04, query: 0.04, scan: 0.02 }
   keys: 400
+  items: 0
 duration: 9s
 
 cases:

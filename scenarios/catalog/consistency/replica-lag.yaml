@@ -6,7 +6,7 @@ source: "DynamoDB's paper (ATC '22), §3; developer guide: consistent everywhere
 
 systems: [dynamodb-partition]
 topology: { leader: a, warmStart: false, placement: fixed }
-workload: { clients: 12, rate: 100/s, writes: 50%, reads: eventual, keys: zipf:0.99:200 }
+workload: { clients: 12, rate: 100/s, writes: 50%, reads: eventual, keys: zipf:0.99:200, items: 0 }
 duration: 15s
 expect:
   holds: [replicas-converge]

@@ -5,7 +5,7 @@ source: "DeCandia et al., SOSP 2007, §4.4 and §6.3; basho/riak_kv #746; Pregui
 
 systems: [dynamo]
 topology: { zones: { a: 2, b: 2, c: 2 }, warmStart: false, placement: fixed }
-workload: { clients: 12, workers: 1, thinkTime: 5ms, keys: 10 }
+workload: { clients: 12, workers: 1, thinkTime: 5ms, keys: 10, items: 0 }
 duration: 300ms
 ending: { settle: 5s }
 

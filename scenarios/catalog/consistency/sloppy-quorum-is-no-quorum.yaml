@@ -5,7 +5,7 @@ source: DeCandia et al., SOSP 2007, §4.6; DynamoDB's paper (ATC '22), §3
 
 systems: [dynamo]
 topology: { warmStart: false, placement: fixed }
-workload: { clients: 12, rate: 200/s, writes: 50%, reads: strong, keys: 50, retries: false }
+workload: { clients: 12, rate: 200/s, writes: 50%, reads: strong, keys: 50, retries: false, items: 0 }
 # A third of the clients are in zone a, which is isolated for six of ten seconds. That affects a fifth of all writes.
 faults: [{ at: 2s, partition: [a, [b, c]], for: 6s }]
 duration: 10s

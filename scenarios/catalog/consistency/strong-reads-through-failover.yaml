@@ -8,7 +8,7 @@ source: DynamoDB's paper (ATC '22), §3 (only the leader serves consistent reads
 
 systems: [dynamodb-partition]
 topology: { leader: a, warmStart: false, placement: fixed }
-workload: { clients: 12, rate: 100/s, writes: 50%, reads: strong, keys: zipf:0.8:10 }
+workload: { clients: 12, rate: 100/s, writes: 50%, reads: strong, keys: zipf:0.8:10, items: 0 }
 faults:
   - { at: 2s, partition: [a, [b, c]], for: 4s }
   - { at: 8s, partition: [b, [a, c]], for: 4s }

@@ -4,7 +4,7 @@ source: DynamoDB's paper (ATC '22), §3 (write path), §6.1 (two of three)
 
 systems: [dynamodb-partition]
 topology: { warmStart: false, placement: fixed }
-workload: { clients: 30, rate: 500/s, writes: 50%, strongReads: 50%, keys: zipf:0.99:1000 }
+workload: { clients: 30, rate: 500/s, writes: 50%, strongReads: 50%, keys: zipf:0.99:1000, items: 0 }
 duration: 20s
 expect:
   holds: [all-served, strong-reads-linearizable, replicas-converge]

@@ -7,7 +7,7 @@ source: DynamoDB's paper (ATC '22), §3, §6.1 (write quorum of two of three)
 
 systems: [{ system: dynamodb-partition, settings: { firstLeader: a } }]
 topology: { zones: { a: { clients: 0 }, b: { clients: 6 }, c: { clients: 6 } }, warmStart: false, placement: fixed }
-workload: { rate: 150/s, writes: 100%, keys: zipf:0.99:200 }
+workload: { rate: 150/s, writes: 100%, keys: zipf:0.99:200, items: 0 }
 duration: 8s
 ending: { settle: 10s }
 
@@ -91,12 +91,12 @@ cases:
         leader-has-all-committed: the new leader never received the writes that the old leader committed alone
   # In Cassandra, each request specifies how many replicas to wait for.
   - name: Cassandra QUORUM
-    system: cassandra
+    system: { system: cassandra, consistency: { writes: QUORUM } }
     settings: { eventualReadLevel: QUORUM }
     expect: { holds: [all-served] }
   # Cassandra's writes do not wait for the disk, so this fault slows the link to a replica instead.
   - name: Cassandra QUORUM, one distant replica
-    system: cassandra
+    system: { system: cassandra, consistency: { writes: QUORUM } }
     settings: { eventualReadLevel: QUORUM }
     faults: &faults2
       - { at: 0s, slow-link: 20ms, jitter: 1ms, between: [storage-a-1, [storage-b-1, storage-c-1]], for: 8s }

@@ -3,10 +3,10 @@ source: PostgreSQL manual, synchronous replication; Patroni, replication modes
 
 systems: [postgres]
 # A sixth of Patroni's default timeouts keeps runs short.
-settings: { leaderLockTtl: 5s, leaderLockRenewalInterval: 1s, lockService: shared }
+settings: { leaderLockTtl: 5s, leaderLockRenewalInterval: 1s, lockService: shared, synchronousStandbys: 1 }
 topology: { warmStart: false, placement: fixed }
 # There are enough keys that few are written twice, because a second write would hide the loss of the first.
-workload: { clients: 12, rate: 100/s, writes: 80%, reads: strong, keys: 1000 }
+workload: { clients: 12, rate: 100/s, writes: 80%, reads: strong, keys: 1000, items: 0 }
 # The primary's messages to the other servers are lost for the last 300 ms before it crashes.
 faults:
   - { at: 2.7s, packet-loss: 100%, between: [storage-a-1, [storage-b-1, storage-c-1]], for: 400ms }

@@ -3,7 +3,7 @@ source: DynamoDB's paper (ATC '22), §3 (Multi-Paxos among the replicas); Lampor
 
 systems: [dynamodb-partition]
 topology: { leader: a, warmStart: false, placement: fixed }
-workload: { clients: 9, rate: 100/s, writes: 70%, reads: strong, keys: zipf:0.6:100 }
+workload: { clients: 9, rate: 100/s, writes: 70%, reads: strong, keys: zipf:0.6:100, items: 0 }
 # Eight crashes in turn, some of which hit the leader. For the last 0.1 s before each crash, one other replica receives
 # nothing from that machine. That replica lacks the newest writes but may still be elected.
 faults:

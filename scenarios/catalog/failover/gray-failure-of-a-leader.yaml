@@ -5,7 +5,7 @@ source: DynamoDB's paper (ATC '22), §6.2 (gray network failures)
 
 systems: [dynamodb-partition]
 topology: { leader: a, warmStart: false, placement: fixed }
-workload: { clients: 20, rate: 100/s, writes: 50%, reads: strong, keys: zipf:0.99:100 }
+workload: { clients: 20, rate: 100/s, writes: 50%, reads: strong, keys: zipf:0.99:100, items: 0 }
 faults:
   - { at: 4s, one-way-cut: storage-a, receivers: storage-b, for: 7s }
   - { at: 14s, bridge: storage-c, sides: [storage-a, storage-b], for: 7s }

@@ -12,7 +12,7 @@ settings:
   lockService: shared
 topology: { warmStart: false, placement: fixed }
 # There are enough keys that few are written twice, because a second write would hide the loss of the first.
-workload: { clients: 12, rate: 100/s, writes: 80%, keys: 1000 }
+workload: { clients: 12, rate: 100/s, writes: 80%, keys: 1000, reads: strong, items: 0 }
 faults:
   - { at: 1s, crash: storage-b-1, for: 2050ms }
   - { at: 3s, crash: storage-a-1, for: 11s }

@@ -4,7 +4,7 @@ source: DynamoDB's paper (ATC '22), §3 (any replica may start an election), §6
 
 systems: [dynamodb-partition]
 topology: { leader: a, warmStart: false, placement: fixed }
-workload: { clients: 20, rate: 100/s, writes: 50%, reads: strong, keys: zipf:0.99:100 }
+workload: { clients: 20, rate: 100/s, writes: 50%, reads: strong, keys: zipf:0.99:100, items: 0 }
 faults: [{ at: 5s, crash: storage-a, for: 5s }]
 duration: 15s
 expect:

@@ -5,7 +5,7 @@ source: MongoDB's manual, replica set arbiter and primary-secondary-arbiter sets
 
 systems: [mongodb]
 topology: { warmStart: false, placement: fixed }
-workload: { rate: 40/s, writes: 100%, writeLevel: majority, keys: 100 }
+workload: { rate: 40/s, writes: 100%, writeLevel: majority, keys: 100, items: 0 }
 faults: [{ at: 3s, kill: storage-b-1, for: 20s }]
 duration: 28s
 ending: { settle: 10s }

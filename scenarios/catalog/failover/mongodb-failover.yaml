@@ -9,7 +9,7 @@ source: MongoDB's manual, replica set elections and replSetStepDown
 
 systems: [mongodb]
 topology: { warmStart: false, placement: fixed }
-workload: { clients: 12, rate: 50/s, writes: 80%, reads: strong, keys: 100 }
+workload: { clients: 12, rate: 50/s, writes: 80%, reads: strong, keys: 100, items: 0 }
 faults: [{ at: 3s, crash: storage-a-1, for: 30s }]
 duration: 35s
 ending: { settle: 10s }

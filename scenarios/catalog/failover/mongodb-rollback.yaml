@@ -7,7 +7,7 @@ source: MongoDB's manual, rollbacks during replica set failover, and write conce
 systems: [mongodb]
 topology: { warmStart: false, placement: fixed }
 # There are enough keys that few are written twice, because a second write would hide the loss of the first.
-workload: { clients: 12, rate: 100/s, writes: 80%, reads: strong, keys: 1000 }
+workload: { clients: 12, rate: 100/s, writes: 80%, reads: strong, keys: 1000, items: 0 }
 faults: [{ at: 3s, partition: [a, [b, c]], for: 25s }]
 duration: 30s
 ending: { settle: 10s }

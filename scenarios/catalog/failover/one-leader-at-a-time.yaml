@@ -5,7 +5,7 @@ source: DynamoDB's paper (ATC '22), §3 (leader lease), §6.2 (a new leader wait
 
 systems: [dynamodb-partition]
 topology: { leader: a, warmStart: false, placement: fixed }
-workload: { clients: 9, rate: 60/s, writes: 50%, reads: strong, keys: zipf:0.99:20 }
+workload: { clients: 9, rate: 60/s, writes: 50%, reads: strong, keys: zipf:0.99:20, items: 0 }
 faults:
   - { at: 2s, partition: [a, [b, c]], for: 3s }
   - { at: 17s, pause: storage-a, for: 2.5s }

@@ -11,7 +11,7 @@ topology:
   zones: { a: { clients: 0 }, b: { clients: 5 }, c: { clients: 5 } }
   warmStart: false
   placement: fixed
-workload: { rate: 100/s, writes: 100%, keys: zipf:0.99:100 }
+workload: { rate: 100/s, writes: 100%, keys: zipf:0.99:100, items: 0 }
 faults: [{ at: 3.2s, crash: storage-a, for: 11.3s }]
 duration: 15s
 ending: { settle: 10s }

@@ -3,7 +3,7 @@ question: How does a storage node failure affect clients in leaderless Dynamo an
 source: DeCandia et al., SOSP 2007, §2.3 (symmetry); DynamoDB's paper (ATC '22), §3 (leaders)
 
 topology: { warmStart: false, placement: fixed }
-workload: { clients: 12, rate: 100/s, writes: 50%, reads: strong, keys: 50 }
+workload: { clients: 12, rate: 100/s, writes: 50%, reads: strong, keys: 50, items: 0 }
 duration: 17s
 expect:
   holds: [acknowledged-writes-survive]

@@ -4,10 +4,10 @@ source: "PostgreSQL source, syncrep.c; MySQL manual, semisynchronous replication
 
 systems: [postgres]
 # A sixth of Patroni's default timeouts keeps runs short.
-settings: { leaderLockTtl: 5s, leaderLockRenewalInterval: 1s, lockService: shared }
+settings: { leaderLockTtl: 5s, leaderLockRenewalInterval: 1s, lockService: shared, synchronousStandbys: 1 }
 topology: { warmStart: false, placement: fixed }
 # There are enough keys that few are written twice, because a second write would hide the loss of the first.
-workload: { clients: 12, rate: 100/s, writes: 80%, reads: strong, keys: 1000 }
+workload: { clients: 12, rate: 100/s, writes: 80%, reads: strong, keys: 1000, items: 0 }
 faults: [{ at: 3s, partition: [a, [b, c]], for: 9s }]
 duration: 14s
 ending: { settle: 10s }

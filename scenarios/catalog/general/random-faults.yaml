@@ -12,6 +12,7 @@ workload:
   requests: { get: 0.45, put: 0.35, add-one: 0.05, delete: 0.05, compare-and-set: 0.1 }
   strongReads: 80%
   keys: zipf:0.8:12
+  items: 0
 randomFaults: { intensity: 3 }
 duration: 30s
 expect:

@@ -28,6 +28,7 @@ workload:
   reads: strong
   keys: zipf:0.7:4000
   valueBytes: 100
+  items: 0
 randomFaults: { intensity: 6 }
 duration: 15s
 ending: { settle: 8s }

@@ -27,14 +27,14 @@ ending: { settle: 10s }
 cases:
   # Clocks are exact here, so that only the consistency level can cause stale rows.
   - name: Cassandra at ONE
-    system: { system: cassandra, consistency: { reads: ONE } }
+    system: { system: cassandra, consistency: { writes: QUORUM, reads: ONE } }
     settings: { clockError: 0s }
     table: { prefixKeys: true }
     expect:
       violated:
         no-stale-rows-in-queries: the single replica that responds may have missed a write
   - name: Cassandra at QUORUM
-    system: { system: cassandra, consistency: { reads: QUORUM } }
+    system: { system: cassandra, consistency: { writes: QUORUM, reads: QUORUM } }
     settings: { clockError: 0s }
     table: { prefixKeys: true }
     expect:

@@ -3,7 +3,7 @@
 question: How does the latency of a Cassandra secondary index query grow with cluster size?
 source: Cassandra's manual, secondary indexes; claim K7; developer guide, GSI
 
-systems: [cassandra]
+systems: [{ system: cassandra, consistency: { writes: QUORUM } }]
 table: { name: orders, indexes: [{ name: customer, partitionKey: customer }] }
 # Latency is the same between all machines, so that the cases differ only in the number of nodes. One message in a
 # hundred takes ten times the median, which models occasional machine pauses.

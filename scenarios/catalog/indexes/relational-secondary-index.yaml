@@ -17,7 +17,7 @@ ending: { settle: 3s }
 
 cases:
   - name: relational secondary index
-    system: { system: postgres, consistency: { reads: strong } }
+    system: { system: postgres, consistency: { writes: "on", reads: strong } }
     settings: { lockService: shared }
     table: { prefixKeys: true }
     expect:

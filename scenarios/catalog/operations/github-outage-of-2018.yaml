@@ -25,7 +25,7 @@ topology:
   warmStart: false
   placement: fixed
 # There are enough keys that few are written twice, because a second write would hide the loss of the first.
-workload: { rate: 22/s, writes: 100%, keys: 2000 }
+workload: { rate: 22/s, writes: 100%, keys: 2000, items: 0 }
 faults: [{ at: 5s, partition: [east, [west, cloud]], for: 43s }]
 duration: 80s
 ending: { settle: 10s }

@@ -9,7 +9,7 @@ topology:
   zones: { a: { nodes: 2, clients: 0 }, b: { nodes: 3, clients: 0 }, outside: { nodes: 0, clients: 5 } }
   warmStart: false
   placement: fixed
-workload: { workers: 1, thinkTime: 38ms, requests: add-one, writeLevel: w:1, keys: hot:1:1, hotKey: document }
+workload: { workers: 1, thinkTime: 38ms, requests: add-one, writeLevel: w:1, keys: hot:1:1, hotKey: document, items: 0 }
 # In Kingsbury's 2013 Jepsen article, the network partition started after 460 of 6,000 writes. It outlasts catch-up,
 # which would otherwise fetch the old primary's writes once it heals.
 faults: [{ at: 1.74s, partition: [a, b], for: 23.26s }]

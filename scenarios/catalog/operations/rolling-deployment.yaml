@@ -4,7 +4,7 @@ source: DynamoDB's paper (ATC '22), §6.4 (leader replicas relinquish leadership
 
 systems: [dynamodb-partition]
 topology: { leader: a, warmStart: false, placement: fixed }
-workload: { clients: 20, rate: 100/s, writes: 50%, reads: strong, keys: zipf:0.99:100 }
+workload: { clients: 20, rate: 100/s, writes: 50%, reads: strong, keys: zipf:0.99:100, items: 0 }
 faults:
   - { at: 3.5s, drain-node: storage-a }
   - { at: 9.5s, drain-node: storage-b }

@@ -4,12 +4,12 @@
 question: How many quorum reads miss their row when six empty servers join Cassandra, as in Monzo's 2019 outage?
 source: Monzo, Why Monzo wasn't working on July 29th (2019)
 
-systems: [cassandra]
+systems: [{ system: cassandra, consistency: { writes: QUORUM } }]
 # Zones have no effect on replica placement. Clocks are exact, so that clock skew cannot cause a missing row. The wait
 # for gossip is a fifth of Cassandra's default, because gossip takes a few seconds on a ring of 27 nodes.
 settings: { clockError: 0s, zoneMapping: none, numTokens: 256, joiningNodes: 6, joinAfter: 8s, ringDelay: 6s }
 topology: { zones: { a: 9, b: 9, c: 9 }, warmStart: false, placement: fixed }
-workload: { valueBytes: 100 }
+workload: { valueBytes: 100, items: 0 }
 # All rows are written before any server joins. After that, a thousandth of them is rewritten per second.
 phases:
   before: { until: 5s, clients: { a: 1 }, rate: 220/s, writes: 100%, keys: sequential:1000 }

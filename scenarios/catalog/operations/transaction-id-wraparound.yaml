@@ -3,9 +3,9 @@ question: What happens when PostgreSQL approaches transaction ID wraparound befo
 source: Sentry, transaction ID wraparound in Postgres (2015); PostgreSQL manual, routine vacuuming
 
 systems: [postgres]
-settings: { transactionIdLimit: 1000, freezeMaxAge: 100, lockService: shared }
+settings: { transactionIdLimit: 1000, freezeMaxAge: 100, lockService: shared, synchronousStandbys: 1 }
 topology: { warmStart: false, placement: fixed }
-workload: { rate: 300/s, writes: 70%, reads: strong, keys: 100 }
+workload: { rate: 300/s, writes: 70%, reads: strong, keys: 100, items: 0 }
 duration: 10s
 ending: { settle: 6s }
 

@@ -4,7 +4,7 @@ source: Liskov and Cowling 2012, ยง4.3 (recovery); DynamoDB's paper (ATC '22), ย
 
 systems: [dynamodb-partition]
 topology: { leader: a, warmStart: false, placement: fixed }
-workload: { clients: 20, rate: 100/s, writes: 50%, reads: strong, keys: zipf:0.99:500 }
+workload: { clients: 20, rate: 100/s, writes: 50%, reads: strong, keys: zipf:0.99:500, items: 0 }
 faults: [{ at: 5s, wipe: storage-b, for: 2s }]
 duration: 15s
 

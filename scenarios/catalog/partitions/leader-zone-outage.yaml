@@ -10,7 +10,7 @@ topology:
   warmStart: false
   placement: fixed
 # A few hot keys make any stale read easy to detect.
-workload: { rate: 300/s, writes: 50%, reads: strong, keys: zipf:0.99:100 }
+workload: { rate: 300/s, writes: 50%, reads: strong, keys: zipf:0.99:100, items: 0 }
 faults: [{ at: 10s, outage: a, for: 10s }]
 duration: 30s
 expect:

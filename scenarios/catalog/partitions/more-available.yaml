@@ -4,15 +4,17 @@ source: DynamoDB's paper (ATC '22), §3 and §6; the default timeout and retry p
 systems: [dynamodb]
 # Each database has three replicas and its client's defaults. DynamoDB's leader is storage-a-1.
 topology: { placement: fixed }
-workload: { rate: 30/s, writes: 50%, keys: 200 }
+workload: { rate: 30/s, writes: 50%, keys: 200, items: 0 }
 # A crash is silent, like a power loss. After `kill`, connections are reset and Cassandra fails no request.
 faults: [{ at: 2s, crash: storage-b-1, for: 20s }]
 duration: 23s
 
 cases:
   - name: DynamoDB, follower crash
+    workload: { reads: strong }
     expect: { metrics: { availability: { min: 100% } } }
   - name: DynamoDB, leader crash
+    workload: { reads: strong }
     faults: [{ at: 2s, crash: storage-a-1, for: 20s }]
     expect: { metrics: { longestOutage: { min: 1s }, availability: { max: 98% } } }
   - name: Cassandra ONE, crash
@@ -22,6 +24,7 @@ cases:
     system: dynamo:R1W1
     expect: { metrics: { requestsServed: { min: 100% }, availability: { min: 98%, max: 99.9% } } }
   - name: DynamoDB, partition
+    workload: { reads: strong }
     faults: &partition [{ at: 2s, partition: [b, [a, c]], for: 20s }]
     expect: { metrics: { requestsServed: { max: 80% } } }
   - name: Cassandra ONE, partition

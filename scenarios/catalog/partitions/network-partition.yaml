@@ -5,7 +5,7 @@ source: Gilbert and Lynch 2002 (CAP); DynamoDB's paper (ATC '22), §3 (quorum of
 
 systems: [dynamodb-partition]
 topology: { warmStart: false, placement: fixed }
-workload: { clients: 20, rate: 200/s, writes: 50%, reads: strong, keys: zipf:0.99:100 }
+workload: { clients: 20, rate: 200/s, writes: 50%, reads: strong, keys: zipf:0.99:100, items: 0 }
 faults: [{ at: 5s, partition: [a, [b, c]], for: 10s }]
 duration: 20s
 expect:

@@ -228,6 +228,7 @@ export default scenario({
   seeds: { first: 1, count: 20 },
 
   // Cases outlast their traffic, which costs few events and lets more seeds check the log archive.
+  client: { maxConnections: 0 },
   cases: [
     {
       name: "twice the limits",

@@ -5,7 +5,7 @@ source: MongoDB's manual, flow control, flowControlTargetLagSeconds
 
 systems: [mongodb]
 topology: { warmStart: false, placement: fixed }
-workload: { clients: 12, workers: 4, thinkTime: 150ms, writes: 100%, writeLevel: w:1, keys: 1000 }
+workload: { clients: 12, workers: 4, thinkTime: 150ms, writes: 100%, writeLevel: w:1, keys: 1000, items: 0 }
 # A flush then takes about 50 s, so even a lucky one does not let the secondary catch up.
 faults:
   - { at: 3s, crash: storage-c-1, for: 25s }

@@ -150,6 +150,7 @@ export default scenario({
   settle: ms(1_000),
   seeds: { first: 1, count: 20 },
 
+  client: { maxConnections: 0 },
   cases: [
     {
       name: "with a noisy neighbor",

@@ -4,7 +4,7 @@ question: Why do MySQL transactions deadlock when they insert different rows?
 source: MySQL manual, InnoDB locking, gap locks and insert intention locks
 
 systems: [mysql]
-settings: { lockService: shared }
+settings: { lockService: shared, synchronousStandbys: 1 }
 topology: { warmStart: false, placement: fixed }
 workload:
   rate: 100/s
@@ -12,6 +12,7 @@ workload:
   keys: 5000
   transactions: { items: 1, writes: upsert, locks: true, thinkTime: 10ms..40ms }
   isolation: repeatable-read
+  items: 0
 duration: 6s
 ending: { settle: 3s }
 

@@ -4,7 +4,7 @@ question: >-
   with lightweight transactions?
 source: Cassandra manual, lightweight transactions; cassandra.yaml, paxos_variant
 
-systems: [cassandra]
+systems: [{ system: cassandra, consistency: { writes: QUORUM } }]
 topology: { warmStart: false, placement: fixed }
 workload:
   clients: 12
@@ -13,6 +13,7 @@ workload:
   requests: read-then-conditional-put
   keys: 100
   valueBytes: 100
+  items: 0
 duration: 5s
 ending: { settle: 10s }
 

@@ -3,10 +3,10 @@
 question: How do long-running transactions affect lock waits and throughput?
 source: MySQL manual, InnoDB locking and deadlocks; ATC '23, §3 (one request)
 
-systems: [{ system: mysql, settings: { idleInTransactionTimeout: 1min, lockService: shared } }]
+systems: [{ system: mysql, settings: { idleInTransactionTimeout: 1min, lockService: shared, synchronousStandbys: 1 } }]
 topology: { warmStart: false, placement: fixed }
 client: { timeout: 30s }
-workload: { rate: 20/s, requests: interactive-transaction, keys: 1, valueBytes: 100 }
+workload: { rate: 20/s, requests: interactive-transaction, keys: 1, valueBytes: 100, items: 0 }
 duration: 20s
 ending: { settle: 5s }
 expect: { holds: [transactions-serializable] }
@@ -48,7 +48,7 @@ cases:
     table: { name: bank, partitions: 1 }
     topology: { zones: { a: 1, b: 1, c: 1 } }
     client: { maxConnections: 0 }
-    workload: { requests: transact-put, items: 0, transactions: { items: 2, accounts: 40, balance: 1000 } }
+    workload: { requests: transact-put, transactions: { items: 2, accounts: 40, balance: 1000 } }
     ending: { drain: 0s, read: popular }
     expect:
       metrics:

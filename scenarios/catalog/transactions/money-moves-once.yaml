@@ -6,7 +6,7 @@ settings: { routerEjectionTime: 300ms }
 table: { name: bank, partitions: 3 }
 # TCP would retransmit the lost responses, so messages are datagrams.
 topology: { zones: { a: 2, b: 2, c: 2 }, transport: datagrams, warmStart: false, placement: fixed }
-client: { maxConnections: 0 }
+client: { timeout: 1s, maxConnections: 0 }
 workload:
   rate: 25/s
   requests: transfer

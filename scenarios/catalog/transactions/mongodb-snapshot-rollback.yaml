@@ -13,6 +13,7 @@ workload:
   requests: { transact-put: 0.6, transact-get: 0.4 }
   keys: 6
   transactions: { items: 6, accounts: 6 }
+  items: 0
 faults:
   - { at: 4s, partition: [a, [b, c]], for: 24s }
   - { at: 1s, connection-reset: 10%, between: [driver-b, [storage-b-1, storage-c-1]], for: 27s }

@@ -13,6 +13,7 @@ workload:
   keys: 1
   transactions: { items: 2, accounts: 8, thinkTime: 0ms..5ms }
   isolation: snapshot
+  items: 0
 duration: 5s
 ending: { settle: 10s }
 
@@ -20,7 +21,7 @@ cases:
   - name: MongoDB
     expect: { holds: [transactions-serializable, total-balance-is-constant], events: { write-conflict: 20 } }
   - name: MySQL, serializable
-    system: mysql
+    system: mysql:on
     settings: { lockService: shared }
     workload: { isolation: serializable }
     expect: { holds: [total-balance-is-constant], events: { lock-wait: 20 } }

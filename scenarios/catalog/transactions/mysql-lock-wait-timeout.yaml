@@ -4,7 +4,7 @@ source: MySQL manual, InnoDB error handling, innodb_rollback_on_timeout
 
 systems: [mysql]
 # The lock wait timeout is 100 ms instead of 50 s, so that a short run has many timeouts.
-settings: { lockTimeout: 100ms, lockService: shared }
+settings: { lockTimeout: 100ms, lockService: shared, synchronousStandbys: 1 }
 topology: { warmStart: false, placement: fixed }
 workload:
   clients: 9
@@ -14,6 +14,7 @@ workload:
   keys: 1
   transactions: { items: 2, accounts: 12, thinkTime: 0ms..60ms, ignoreErrors: [lock-timeout] }
   isolation: serializable
+  items: 0
 duration: 6s
 ending: { settle: 3s }
 expect: { holds: [total-balance-is-constant] }

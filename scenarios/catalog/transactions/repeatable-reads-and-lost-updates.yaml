@@ -3,7 +3,7 @@ question: Which database allows a lost update when two transfers read and write 
 source: github.com/ept/hermitage, lost update (P4); MySQL manual, locking reads
 
 systems: [mysql]
-settings: { lockService: shared }
+settings: { lockService: shared, synchronousStandbys: 1 }
 topology: { warmStart: false, placement: fixed }
 # The timeout is longer than the one second after which PostgreSQL checks for deadlocks.
 client: { timeout: 3s }
@@ -15,6 +15,7 @@ workload:
   keys: 1
   transactions: { items: 2, accounts: 8, thinkTime: 0ms..5ms }
   isolation: repeatable-read
+  items: 0
 duration: 5s
 ending: { settle: 3s }
 expect: { holds: [total-balance-is-constant] }

@@ -5,7 +5,7 @@ question: Which isolation level prevents write skew, where two transactions each
 source: Berenson et al., SIGMOD 1995 (A5B); Ports and Grittner, VLDB 2012
 
 systems: [postgres]
-settings: { lockService: shared }
+settings: { lockService: shared, synchronousStandbys: 1 }
 topology: { warmStart: false, placement: fixed }
 workload:
   rate: 60/s
@@ -13,6 +13,7 @@ workload:
   keys: 6
   transactions: { items: 2, writes: add-one, thinkTime: 1ms..10ms }
   isolation: repeatable-read
+  items: 0
 duration: 8s
 ending: { settle: 3s }
 expect: { holds: [transactions-serializable] }

@@ -1,13 +1,10 @@
 /** Runs the cases of a file once if an override has removed the differences between them. */
 
-import { getSystemDriver } from "../../../properties/contracts/system-checks.ts";
-import { hasDefaultReads } from "../../../sim/client/workload/default-reads.ts";
 import { canonicalText } from "../../../sim/kernel/trace/canonical-text.ts";
 import { groupBy } from "../../../sim/parts/collections/group-by.ts";
 import { hasName } from "../../../sim/parts/settings/setting.ts";
 import { answersQuestion } from "../runner/evaluate/answer.ts";
 import { formatCaseName } from "../runner/prepare/prepare.ts";
-import { findStrongReadCheck } from "../runner/prepare/read-preference.ts";
 import type { Case, Scenario } from "../scenario.ts";
 import { addUnchecked } from "./own-expectations.ts";
 import { applySetupRule, classifySetup } from "./setup-rule.ts";
@@ -100,7 +97,6 @@ function describeSetup(scenario: Scenario, scenarioCase: Case, changed: readonly
       timerPhases: null,
     },
     level: column?.level,
-    openReads: listOpenReads(scenario, scenarioCase, changed),
     system: system.name,
     settings: system.settings
       .filter((setting) => !changed.some((name) => hasName(setting, name)))
@@ -111,17 +107,6 @@ function describeSetup(scenario: Scenario, scenarioCase: Case, changed: readonly
       ),
     ),
   });
-}
-
-/** Lists for each workload whether a read preference can change its level. */
-function listOpenReads(scenario: Scenario, own: Case, changed: readonly string[]) {
-  const preference = getSystemDriver(own.system).readPreference;
-  if (!preference || !(preference.value || changed.includes(preference.setting))) return [];
-  const { workload = scenario.workload, tenants = scenario.tenants ?? [], expect } = own;
-  const isOpen = preference.defaultLevel !== undefined && !findStrongReadCheck(expect);
-  return [workload, ...tenants.map((each) => each.workload)].map(
-    (each) => isOpen && each !== undefined && hasDefaultReads(each),
-  );
 }
 
 /** The user expects to see such a case. `--system` edits the system of every case. */

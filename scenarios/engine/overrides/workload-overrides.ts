@@ -4,7 +4,6 @@
  */
 
 import { divideArrivals } from "../../../sim/client/workload/arrivals.ts";
-import { withChosenReads } from "../../../sim/client/workload/default-reads.ts";
 import { type KeyChoice, latest, sharded } from "../../../sim/client/workload/keys.ts";
 import { createMix, type Mix, type MixKind } from "../../../sim/client/workload/mix.ts";
 import { isGeneratedSortKey, type SortChoice } from "../../../sim/client/workload/sort-keys.ts";
@@ -187,8 +186,11 @@ function overrideWorkload(
   // is converted to batches of the new size, at the same number of items per second.
   const arrivals = rate === undefined ? workload.arrivals : buildArrivals(rate, duration);
   const itemsPerArrival = rate === undefined ? (workload.batch ?? 1) : 1;
+  const { finds, ...withoutItems } = workload;
+  // A `put-if-absent` of an initial item would fail.
+  const startsEmpty = requests && finds === true && finalMix.putIfAbsent && keys.kind !== "latest";
   const base = {
-    ...(reads === undefined ? workload : withChosenReads(workload)),
+    ...(startsEmpty ? withoutItems : workload),
     keys,
     ...(sort === undefined ? {} : { sort }),
     ...applyAttributeOverrides(workload, overrides),

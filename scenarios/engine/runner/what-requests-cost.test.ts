@@ -119,6 +119,7 @@ function computePrice({ table = {}, before = [], call, twice }: PricedRequest): 
       question: "What does a request cost?",
       source: "developer guide, read and write operations",
       claims: [],
+      client: { timeout: seconds(strong ? 3 : 1) },
       topology: withOneClient(
         createMultiRegionTopology(strong ? threeRegions : global ? regions : { us: regions.us }),
       ),

@@ -32,7 +32,9 @@ export const guaranteeKeys: OptionKeys<Guarantee> = {
 export const checkKeys: OptionKeys<SystemChecks> = {
   userChecks: false,
   getTitle: true,
+  describeLevels: true,
   listAssumedDefaults: true,
+  suggestLevel: true,
   optional: true,
   status: true,
   outageReasons: true,

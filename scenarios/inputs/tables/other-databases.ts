@@ -4,7 +4,6 @@ import {
   getSystemDriver,
   type SystemUnderTest,
 } from "../../../properties/contracts/system-checks.ts";
-import { defaultReads, hasDefaultReads } from "../../../sim/client/workload/default-reads.ts";
 import type { IndexQueries } from "../../../sim/client/workload/page-choice.ts";
 import {
   computeKeyAndValueSizes,
@@ -117,8 +116,7 @@ function withoutSegments(workload: DrawnWorkload): DrawnWorkload {
 const withIndexReads = (workload: DrawnWorkload): DrawnWorkload => {
   const { queries, reads } = workload;
   if (queries?.index === undefined) return workload;
-  const level = hasDefaultReads(workload) ? defaultReads : { reads };
-  return { ...workload, queries: { ...queries, index: { ...queries.index, ...level } } };
+  return { ...workload, queries: { ...queries, index: { ...queries.index, reads } } };
 };
 
 function listMissingFeatures(

@@ -89,12 +89,12 @@ function applyAssignments(
     );
   }
   const client = attempt(file, forClient, file.entry, (chosen) =>
-    resolveClientOverrides(system, deployment ?? {}, toTexts(chosen, removeClientPrefix)),
+    resolveClientOverrides(system, toTexts(chosen, removeClientPrefix)),
   );
   return {
     file,
     system,
-    client: forClient.length === 0 ? deployment?.client : client,
+    client: forClient.length === 0 ? undefined : client,
     level,
     assignments,
     nodes: new Map(

@@ -63,7 +63,6 @@ function listRelationalSettings({ zones }: FileTopology, entry: Entry): readonly
   const voter = voters.find((it) => it.voter)?.voter;
   const voterZones = { name: "voterZones", value: voters.map(({ name }) => name).join(",") };
   return [
-    { ...implied, name: "lockService", value: "dedicated" },
     ...(voter ? [{ entry: voter, systems: ["relational"], ...voterZones }] : []),
     ...(!voter && voters.length > 0 ? [{ ...implied, ...voterZones }] : []),
     ...(hasLargeZone ? [{ ...implied, name: "serversPerZone", value: "all" }] : []),

@@ -13,13 +13,14 @@ import { adaptTable, listPortableIndexes } from "../../inputs/tables/other-datab
 import type { TableDeployment } from "../../systems/dynamodb/table-deployment.ts";
 import type { ListedSystem } from "../../systems/registry/database-entry.ts";
 import {
-  applyAlias,
+  applyName,
   type DatabaseName,
   findListedSystem,
   findTopologyObstacle,
   systemNames,
   toStandardSpec,
 } from "../../systems/registry/databases.ts";
+import { supportWorkloadLevels } from "../../systems/registry/level-settings.ts";
 import type { systemFactories } from "../../systems/registry/system-factories.ts";
 import type { Entry } from "../entry.ts";
 import type { FileSetup } from "../file-setup.ts";
@@ -79,7 +80,7 @@ export const toSystemModules = (
     const create = factories[listed.name as DatabaseName]!;
     const hasIndexes = !listed.unsupported?.includes("indexes");
     const system = hasIndexes ? create({ indexes: listPortableIndexes(table) }) : create();
-    return applyAlias(listed, name, system);
+    return applyName(listed, name, system);
   },
   dynamodb,
 });
@@ -177,7 +178,10 @@ function readSystem(
     deployed?.system ??
     (listed.name === "dynamodb" && hasDrains(setup)
       ? dynamodb!.createPartition(setup)
-      : createSystem(name, listed));
+      : (supportWorkloadLevels(
+          createSystem(name, listed),
+          loads.map(({ workload }) => workload),
+        ) as SystemUnderTest));
   const adapted = loads.map(({ workload }) => adaptTable(listed, system, table, workload));
   const built = deployed ?? adapted.find(({ obstacle }) => obstacle) ?? adapted[0]!;
   const obstacle = findObstacle(setup, listed, system);

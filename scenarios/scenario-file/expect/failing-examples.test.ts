@@ -72,7 +72,8 @@ for (const [check, example] of Object.entries(examplesByCheck)) {
   });
 }
 
-const crash = "systems: dynamodb-partition, faults: [{ at: 1s, crash: leader }], duration: 5s";
+const crash =
+  "systems: dynamodb-partition:strong, faults: [{ at: 1s, crash: leader }], duration: 5s";
 
 /** A file and a value that it fails, for each key of `expect` that does not name checks. */
 const boundExamples: Readonly<Record<string, readonly [keys: string, value: string]>> = {

@@ -210,9 +210,9 @@ test("the final reads do not count as reads with conflicting versions", async (t
 
 test("writes that survive on one replica are reported if the final reads miss them", async (t) => {
   const { metric, outcome } = await run(
-    "cassandra",
+    "cassandra:QUORUM",
     `duration: 3s
-workload: { rate: 30/s, keys: 100, requests: put }
+workload: { rate: 30/s, keys: 100, requests: put, items: 0 }
 faults: [{ at: 2s, crash: followers, for: 500ms }]`,
   );
   t.is(metric("lost"), 0);

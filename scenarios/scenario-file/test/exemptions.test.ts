@@ -107,7 +107,7 @@ test("a lying disk excuses an invariant only while it holds a falsely flushed re
 
 test("with writeQuorum=1, a fault without a failover excuses nothing", async (t) => {
   const runWith = (fault: string) =>
-    run(`systems: [dynamodb-partition]
+    run(`systems: [dynamodb-partition:strong]
 settings: { writeQuorum: 1 }
 faults: [{ at: 1s, ${fault}, for: 500ms }]
 duration: 2s`);

@@ -15,7 +15,10 @@ ${more}`);
 for (const kind of ["crash", "pause", "isolate"]) {
   for (const machine of ["balancer-a", "router-a"]) {
     test(`clients recover within seconds from ${kind}: ${machine} [check]`, async (t) => {
-      const { times, failures, metric } = await listFailureTimes(`${kind}: ${machine}`);
+      const { times, failures, metric } = await listFailureTimes(
+        `${kind}: ${machine}`,
+        "client: { timeout: 1s }",
+      );
       t.deepEqual(failures, []);
       t.true(times.length > 0 && times.at(-1)! < 7, String(times.at(-1)));
       t.true(metric("longestOutage") < 5_000);

@@ -100,7 +100,7 @@ test("the example of a failed invariant is the request that violated it", async 
 
 test("the verdict relates its count of lost writes to that of the headline", async (t) => {
   const file = `systems: [mongodb:w:1+local]
-workload: { rate: 10/s, keys: 100 }
+workload: { rate: 10/s, keys: 100, items: 0 }
 faults: [{ at: 1s, isolate: a, for: 14s }]
 duration: 18s
 expect: { holds: [acknowledged-writes-survive] }`;

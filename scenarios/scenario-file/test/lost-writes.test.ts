@@ -130,7 +130,7 @@ faults:
 duration: ${duration}`;
 
 for (const [name, file] of Object.entries({
-  "PostgreSQL's earlier lying disks": lyingDisk("postgres", "45s"),
+  "PostgreSQL's earlier lying disks": lyingDisk("postgres:on", "45s"),
   "MongoDB's earlier lying disks": lyingDisk("mongodb", "20s"),
   "Dynamo's earlier lying disks": lyingDisk("dynamo", "8s").replace("topology: { leader: a }", ""),
   "DynamoDB's earlier lying disks": lyingDisk("dynamodb", "8s"),

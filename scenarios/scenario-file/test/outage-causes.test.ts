@@ -111,7 +111,7 @@ for (const [system, settings, fault, duration, expected] of [
     /^\S+ s of waiting for the synchronous standby storage-/,
   ],
   ["postgres", "", "crash: lock-servers, for: 40s", 60, /^\S+ s of waiting for the lock service$/],
-  ["postgres", "", "kill: leader", 20, /of crash recovery/],
+  ["postgres:on", "", "kill: leader", 20, /of crash recovery/],
   ["mysql", "", "isolate: leader, for: 8s", 20, /^\S+ s of waiting for the leader to return$/],
   [
     "dynamodb",
@@ -134,7 +134,7 @@ for (const [system, settings, fault, duration, expected] of [
     const { cause } = await run(`
 systems: [${system}]
 settings: { ${settings} }
-workload: { rate: 4/s, writes: 100% }
+workload: { rate: 4/s, writes: 100%, items: 0 }
 faults: [{ at: 2s, ${fault} }]
 duration: ${duration}s`);
     t.regex(cause, expected);

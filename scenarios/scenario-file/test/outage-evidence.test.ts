@@ -62,7 +62,11 @@ test("a clog between two groups has sides", async (t) => {
 });
 
 test("an election after the workload is not a failover", async (t) => {
-  const lines = ["systems: mongodb", "workload: {rate: 5/s}", "faults: [{at: 2s, crash: leader}]"];
+  const lines = [
+    "systems: mongodb",
+    "workload: {rate: 5/s, reads: strong, items: 0}",
+    "faults: [{at: 2s, crash: leader}]",
+  ];
   t.like((await run(1, ...lines, "duration: 6s")).leadership, { failovers: 0, takeovers: [] });
   t.is((await run(1, ...lines, "duration: 20s")).leadership!.failovers, 1);
 });

@@ -151,7 +151,8 @@ test("a partition between machines that never communicate is reported", async (t
 
 test("reads show an outage that rare writes miss", async (t) => {
   const lines = [
-    "systems: dynamodb",
+    "systems: dynamodb:strong",
+    "client: {timeout: 1s}",
     "faults: [{at: 1s, crash: routers, for: 4s}]",
     "duration: 8s",
   ];
@@ -164,7 +165,8 @@ test("a conditional write that cannot read its item is unavailable", async (t) =
   for (const requests of ["put-if-unchanged", "add-one-if-unchanged"]) {
     const { text } = await run(
       "systems: dynamodb",
-      `workload: {rate: 10/s, requests: ${requests}}`,
+      "client: {timeout: 1s}",
+      `workload: {rate: 10/s, requests: ${requests}, items: 0}`,
       "faults: [{at: 1s, crash: routers, for: 4s}]",
       "duration: 8s",
     );

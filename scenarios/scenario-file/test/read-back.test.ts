@@ -142,7 +142,6 @@ test("a read preference applies to the reads", async (t) => {
     file("mongodb:w:1", "writes: 1, readBack: { after: 0ms }", rest),
   );
   t.true(result.cases[0]!.measures.staleReads!.value > 0);
-  t.notRegex(result.cases[0]!.warnings!.join(), /no effect/);
 });
 
 test("the size of a run and its limit count the reads", async (t) => {

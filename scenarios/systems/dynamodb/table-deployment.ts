@@ -8,11 +8,10 @@
  * - A step is a scheduled table change or drain, which moves the replicas off a storage node.
  */
 
-import { type SystemUnderTest, underTest } from "../../../properties/contracts/system-checks.ts";
+import type { SystemUnderTest } from "../../../properties/contracts/system-checks.ts";
 import type { Zone } from "../../../sim/kernel/system.ts";
 import { minutes, seconds } from "../../../sim/kernel/time.ts";
 import { configure } from "../../../sim/systems/dynamodb/config.ts";
-import { strongTableDriver } from "../../../sim/systems/dynamodb/driver.ts";
 import { crossRegionTimeouts } from "../../../sim/systems/dynamodb/global-tables/strong-tables.ts";
 import { parseDynamoDbSettings } from "../../../sim/systems/dynamodb/settings.ts";
 import type { DeployedTable } from "../../engine/described-table.ts";
@@ -25,7 +24,7 @@ import { withFirstLeaderSetting } from "./first-leader.ts";
 import { buildTableSpec, createStreamConsumers, listTableChanges } from "./table-spec.ts";
 
 /** The fields of a case that runs the table. `assignClients` gives it its workload. */
-export interface TableDeployment extends Required<CaseSetup & Pick<Case, "client" | "table">> {
+export interface TableDeployment extends Required<CaseSetup & Pick<Case, "table">> {
   readonly system: SystemUnderTest;
 }
 
@@ -43,13 +42,11 @@ export interface DeployOptions {
 export function deployTable(table: DeployedTable, options: DeployOptions = {}): TableDeployment {
   const { topology = createTableTopology(table) } = options;
   let system = buildFleet(table, topology, options);
-  if (table.strong) system = underTest(system, system.checks, strongTableDriver);
   if (table.isImplicit && table.regions === undefined) system = withFirstLeaderSetting(system);
   return {
     system,
     table,
     topology,
-    client: { maxConnections: 50 },
     settle: seconds(2),
     drain: minutes(5),
     readsBackWrites: true,

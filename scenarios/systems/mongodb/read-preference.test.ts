@@ -1,15 +1,13 @@
 /** The real figures are from MongoDB 8.3.7 and the Node.js driver 7.10.1. */
 
 import test from "ava";
-import { linearizable } from "../../../properties/checks/histories/linearizable.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/replication/region.ts";
-import { holds, type Scenario, scenario } from "../../engine/scenario.ts";
+import { type Scenario, scenario } from "../../engine/scenario.ts";
 import { simulate } from "../../engine/testing/simulate.ts";
-import { listColumns } from "../../fault-matrix/columns.ts";
 import { runEachSystem } from "../../scenario-file/run-file.test-helper.ts";
 import { parseScenario } from "../../scenario-file/scenario-file.ts";
 import { mongodb } from "../mongodb.ts";
@@ -83,62 +81,48 @@ ${keys}`);
   });
 }
 
-/** Returns the types of the reads that ran, and the warnings. */
+/** Returns the types of the reads that ran, or the error. */
 function describeRun(source: Scenario, settings = {}) {
-  const { measures, warnings = [], verdict } = simulate(source, { seed: 1, settings }).cases[0]!;
-  const types = ["strong", "eventual", "index"].filter(
-    (type) => measures[`${type}ReadLatencyP50`] !== undefined,
-  );
-  return `${verdict}, ${types.join(" and ")}: ${warnings.join()}`;
+  try {
+    const { measures } = simulate(source, { seed: 1, settings }).cases[0]!;
+    return ["strong", "eventual"].filter((type) => measures[`${type}ReadLatencyP50`]).join(" and ");
+  } catch (error) {
+    return (error as RangeError).message;
+  }
 }
 
-const parse = (keys: string, workload = "") =>
-  parseScenario(`
-systems: [mongodb]
-workload: { rate: 20/s, keys: 2, ${workload} }
-duration: 1s
-${keys}`);
-
 const secondary = { readPreference: "secondary" };
-const usesLocal = /^holds, eventual: with readPreference=secondary, .* default read concern local/;
-const hasNoEffect = /^holds, strong: readPreference=secondary has no effect, because all reads/;
-const keptFor = (check: string) => new RegExp(`^holds, strong: .*no effect, because ${check}`);
+const isStrong = /^readPreference=secondary has no effect, because only the primary serves/;
 
 for (const [name, keys, workload, settings, expected] of [
-  ["a file's preference", "settings: { readPreference: secondary }", "", {}, usesLocal],
-  ["a preference from --set", "", "", secondary, usesLocal],
-  ["no preference", "", "", {}, /^holds, strong: $/],
-  ["the preference primary", "", "", { readPreference: "primary" }, /^holds, strong: $/],
-  ["eventual reads", "", "reads: eventual", secondary, /^holds, eventual: $/],
-  ["strong reads", "", "reads: strong", secondary, hasNoEffect],
-  ["100% strong reads", "", "strongReads: 100%", secondary, hasNoEffect],
-  ["some strong reads", "", "strongReads: 50%", secondary, /^holds, strong and eventual: $/],
-  ["a chosen default", "settings: { strongReadLevel: linearizable }", "", secondary, hasNoEffect],
-  ["its old name", "", "", { ...secondary, strongReads: "linearizable" }, hasNoEffect],
-  ["another level", "", "", { ...secondary, strongReadLevel: "majority" }, /^holds, eventual: $/],
-  ["no weak level", "", "", { ...secondary, eventualReadLevel: "linearizable" }, hasNoEffect],
-  ["no reads", "", "writes: 100%", secondary, /no effect, because no request reads/],
-  ["increments", "", "requests: read-then-put", secondary, /no effect, because all reads/],
-  ["linearizable", "expect: { holds: [linearizable] }", "", secondary, usesLocal],
-  ["no-stale-reads", "expect: { holds: [no-stale-reads] }", "", secondary, usesLocal],
+  ["a file's preference", "settings: { readPreference: secondary }", "", {}, /^eventual$/],
+  ["a preference from --set", "", "", secondary, /^eventual$/],
+  ["no preference", "", "", {}, /^eventual$/],
+  ["the preference primary", "", "reads: strong", { readPreference: "primary" }, /^strong$/],
+  ["strong reads", "", "reads: strong", secondary, isStrong],
+  ["100% strong reads", "", "strongReads: 100%", secondary, isStrong],
+  ["some strong reads", "", "strongReads: 50%", secondary, /^strong and eventual$/],
   [
-    "a metric of strong reads",
-    "expect: { metrics: { strongReadLatencyP50: { max: 1s } } }",
+    "another level",
     "",
-    secondary,
-    keptFor("strongReadLatencyP50"),
+    "reads: strong",
+    { ...secondary, strongReadLevel: "majority" },
+    /^eventual$/,
   ],
-  ["another check", "expect: { holds: [all-served] }", "", secondary, usesLocal],
+  ["no weak level", "", "", { ...secondary, eventualReadLevel: "linearizable" }, isStrong],
+  ["no reads", "", "writes: 100%", secondary, /no effect, because no request reads/],
+  ["increments", "", "requests: read-then-put", secondary, isStrong],
   [
-    "expected stale reads",
-    "settings: { maxApplyDelay: 300ms }\nexpect: { violated: { no-stale-reads: it lags } }",
+    "a check of strong reads",
+    "expect: { holds: strong-reads-linearizable }",
     "",
     secondary,
-    usesLocal,
+    /^eventual$/,
   ],
 ] as const) {
-  test(`the read level and its warning, with ${name}`, async (t) => {
-    t.regex(describeRun(await parse(keys, workload), settings), expected);
+  test(`the read level, with ${name}`, async (t) => {
+    const text = `systems: [mongodb]\nworkload: { rate: 20/s, keys: 2, ${workload} }\nduration: 1s\n${keys}`;
+    t.regex(describeRun(await parseScenario(text), settings), expected);
   });
 }
 
@@ -153,8 +137,8 @@ duration: 1s`);
   t.deepEqual([...new Set(levels)], ["eventual"]);
 });
 
-test("a preference replaces only the default level of the library's workloads", (t) => {
-  const run = (level: { reads?: string }, expect = [] as ReturnType<typeof holds>[]) =>
+test("a workload in code must choose reads that can follow a preference", (t) => {
+  const run = (level: { reads?: string }) =>
     describeRun(
       scenario({
         name: "library",
@@ -169,23 +153,9 @@ test("a preference replaces only the default level of the library's workloads", 
           ...level,
         }),
         duration: seconds(1),
-        cases: [{ system: mongodb({ readPreference: "secondary" }), expect }],
+        cases: [{ system: mongodb({ readPreference: "secondary" }), expect: [] }],
       }),
     );
-  t.regex(run({}), usesLocal);
-  t.regex(run({ reads: "strong" }), hasNoEffect);
-  t.regex(run({}, [holds(linearizable)]), keptFor("linearizable"));
-});
-
-test("the cells of a fault matrix share the read level that the file's expectations need", async (t) => {
-  const listSettings = async (expect: string) => {
-    const text = `systems: [mongodb]\nsettings: { readPreference: secondary }\n${expect}`;
-    return (await listColumns({ name: "f.yaml", text, tables: [] }, {})).columns[0]!.description
-      .settings;
-  };
-  t.deepEqual(await listSettings(""), secondary);
-  t.deepEqual(await listSettings("expect: { holds: [strong-reads-linearizable] }"), {
-    ...secondary,
-    strongReadLevel: "linearizable",
-  });
+  t.regex(run({}), isStrong);
+  t.is(run({ reads: "eventual" }), "eventual");
 });

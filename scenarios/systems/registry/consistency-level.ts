@@ -2,7 +2,6 @@
 
 import type { AnyCall } from "../../../sim/client/call.ts";
 import type { Driver } from "../../../sim/client/driver.ts";
-import { withChosenReads } from "../../../sim/client/workload/default-reads.ts";
 import { isRecorded, type Workload } from "../../../sim/client/workload/workload.ts";
 import { findNearestName } from "../../../sim/parts/text/nearest.ts";
 import type { ListedSystem } from "./database-entry.ts";
@@ -91,8 +90,11 @@ function applyLevel(call: AnyCall, { reads, writes }: ConsistencyLevel): AnyCall
  * Rewrites a workload for a system. Its requests get the given level. A level of another database
  * becomes a strong read, the default write level or the default isolation level.
  */
-export function adaptWorkload(given: Workload, level: ConsistencyLevel, driver: Driver): Workload {
-  const workload = level.reads === undefined ? given : withChosenReads(given);
+export function adaptWorkload(
+  workload: Workload,
+  level: ConsistencyLevel,
+  driver: Driver,
+): Workload {
   const adaptReads = <Reads>(reads: Reads): Reads | string =>
     level.reads ?? (typeof reads !== "string" || reads in driver.reads ? reads : "strong");
   if (isRecorded(workload)) {

@@ -24,7 +24,7 @@ export type TableFeature =
 export interface ListedSystem {
   readonly name: string;
   /**
-   * Consistency levels to compare when the user names none, in the syntax of `--systems
+   * Consistency levels to compare when the user lists no systems, in the syntax of `--systems
    * NAME:LEVEL`. Defaults to the scenario's.
    */
   readonly levels?: readonly string[];
@@ -36,8 +36,8 @@ export interface ListedSystem {
   readonly settings?: Readonly<Record<string, Readonly<Record<string, string>>>>;
   /** Other names for the system, each with the settings that it selects. */
   readonly aliases?: Readonly<Record<string, Readonly<Record<string, string>>>>;
-  /** Settings that every alias starts with. Unlike those in `aliases`, users may replace them. */
-  readonly aliasDefaults?: Readonly<Record<string, string>>;
+  /** The product's defaults, which every name starts with. Users may replace them. */
+  readonly defaults?: Readonly<Record<string, string>>;
   /** The table and workload features that the model does not support. */
   readonly unsupported?: readonly TableFeature[];
   /** An increment cannot set other attributes, such as an index key. */

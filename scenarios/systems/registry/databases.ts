@@ -80,6 +80,7 @@ const databases = [
   {
     name: "cassandra",
     titles: { cassandra: "Cassandra" },
+    defaults: { writeConsistency: "LOCAL_ONE" },
     hasUnindexedCounters: true,
     isLeaderless: true,
     levels: ["ONE", "QUORUM"],
@@ -135,8 +136,7 @@ const databases = [
       mysql: { engine: "mysql" },
     },
     unsupported: [attributeFeatures],
-    aliasDefaults: { lockService: "dedicated" },
-    replicaCountSetting: "synchronousStandbys",
+    defaults: { lockService: "dedicated", synchronousStandbys: "0" },
     events: `promoted rewound promotion-rejected-for-lag=lags-too-far-behind
       commit-wait-canceled semi-sync-disabled=semi-sync-off deadlock lock-wait=lock-waited-for
       lock-timeout=lock-time-out serialization-failure=not-serializable vacuum-started=vacuum-begins
@@ -191,22 +191,23 @@ export const systemNames: readonly string[] = listedSystems.flatMap(({ name, ali
   ...Object.keys(aliases),
 ]);
 
-export function applyAlias(listed: ListedSystem, name: string, system: SystemUnderTest) {
-  if (name === listed.name) return system;
-  return system.with({ ...listed.aliasDefaults, ...listed.aliases![name]! }) as SystemUnderTest;
+/** Gives a system the settings that its name or alias stands for. */
+export function applyName(listed: ListedSystem, name: string, system: SystemUnderTest) {
+  const settings = { ...listed.defaults, ...listed.aliases?.[name] };
+  return Object.keys(settings).length === 0 ? system : (system.with(settings) as SystemUnderTest);
 }
 
-/** Finds a system by its name or an alias. For an alias, `load` applies the alias's settings. */
+/** Finds a system by its name or an alias. `load` applies the settings of that name. */
 export function findListedSystem(name: string): ListedSystem | undefined {
-  for (const listed of listedSystems) {
-    if (listed.name === name) return listed;
-    if (!Object.hasOwn(listed.aliases ?? {}, name)) continue;
-    return {
+  const listed = listedSystems.find(
+    (each) => each.name === name || Object.hasOwn(each.aliases ?? {}, name),
+  );
+  return (
+    listed && {
       ...listed,
-      load: async (indexes) => applyAlias(listed, name, await listed.load(indexes)),
-    };
-  }
-  return undefined;
+      load: async (indexes) => applyName(listed, name, await listed.load(indexes)),
+    }
+  );
 }
 
 /** Returns the reason that a system cannot follow the operator's steps in a topology, if any. */

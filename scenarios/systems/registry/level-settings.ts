@@ -1,6 +1,6 @@
 /** Applies a consistency level to the settings of a system. */
 
-import { getSettingValues } from "../../../properties/contracts/system-checks.ts";
+import { getSettingValues, getSystemDriver } from "../../../properties/contracts/system-checks.ts";
 import { isRecorded, type Workload } from "../../../sim/client/workload/workload.ts";
 import type { System } from "../../../sim/kernel/system.ts";
 import type { ConsistencyLevel } from "./consistency-level.ts";
@@ -27,6 +27,19 @@ export function withLevelSettings(
     ...(writes && supportWriteLevel?.(writes, settings)),
     ...(setsReadLevel && isNamedLevel && readLevelSetting && { [readLevelSetting]: readLevel }),
   });
+}
+
+/** Adds what the write levels of these workloads require, such as a synchronous standby. */
+export function supportWorkloadLevels(system: System, workloads: readonly Workload[]): System {
+  const { supportWriteLevel } = getComparisonProfile(system);
+  const changes = workloads.map(
+    (each) =>
+      !isRecorded(each) &&
+      each.writeConsistency !== undefined &&
+      each.writeConsistency in (getSystemDriver(system).writes ?? {}) &&
+      supportWriteLevel?.(each.writeConsistency, getSettingValues(system)),
+  );
+  return applyChanges(system, Object.assign({}, ...changes));
 }
 
 /** True if a request includes a read that the client sends as "strong", such as a transfer. */

@@ -19,7 +19,7 @@ const faults = [
   ),
 ];
 
-const plain = "workload: { rate: 10, keys: 5 }";
+const plain = "workload: { rate: 10, keys: 5, items: 0 }";
 const indexed = `table: { indexes: [{ name: by-state, partitionKey: state }] }
 workload: { rate: 10, keys: 5, attributes: { state: { values: 3 } } }`;
 
@@ -28,8 +28,8 @@ const databases = [
   ["dynamodb", indexed, "old-entry-stays"],
   ["dynamo", plain, "ancestors-kept"],
   ["cassandra:QUORUM", plain, "answer-one-short"],
-  ["mongodb", plain, "tells-before-the-disk-has-it"],
-  ["postgres", plain, "answer-before-the-standby"],
+  ["mongodb:linearizable", plain, "tells-before-the-disk-has-it"],
+  ["postgres:on", plain, "answer-before-the-standby"],
 ] as const;
 
 const listChecks = ({ properties, evidence }: CaseResult): string[] =>

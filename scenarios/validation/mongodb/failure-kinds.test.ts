@@ -9,7 +9,7 @@ import { mongodb } from "../../systems/mongodb.ts";
 /** Runs a scenario file with one fault. Times in the result are in seconds. */
 async function runFile(fault: string, { seed = 1, rate = 10, duration = 50, more = "" } = {}) {
   const scenario = await parseScenario(
-    `systems: [mongodb]\nworkload: { rate: ${rate}/s }\nduration: ${duration}s\nfaults: [${fault}]\n${more}`,
+    `systems: [mongodb]\nworkload: { rate: ${rate}/s, reads: strong, items: 0 }\nduration: ${duration}s\nfaults: [${fault}]\n${more}`,
   );
   const { recording } = runScenario(scenario, { seed, mode: "fast", record: true });
   const { operations, result } = recording.cases[0]!;

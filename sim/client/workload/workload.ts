@@ -7,7 +7,6 @@ import type { RecordedLog } from "../request-log/recorded-log.ts";
 import type { ReservedIds } from "../scripted-ids.ts";
 import { type ClosedArrivals, type OpenArrivals, workers } from "./arrivals.ts";
 import type { AttributeChoice } from "./attributes.ts";
-import { defaultReads, hasDefaultReads } from "./default-reads.ts";
 import type { KeyChoice } from "./keys.ts";
 import { createMix, getIncrementWeight, type Mix } from "./mix.ts";
 import type { IndexQueries, Paging, Queries, Scans } from "./page-choice.ts";
@@ -25,6 +24,8 @@ export interface DrawnWorkload {
   readonly arrivals: OpenArrivals | ClosedArrivals;
   readonly mix: Mix;
   readonly reads: Reads;
+  /** If this workload replaces another one, it keeps that one's `reads`. */
+  readonly inheritsReads?: true;
   /** Consistency level of single-item writes. Defaults to the system's default. */
   readonly writeConsistency?: Consistency;
   readonly keys: KeyChoice;
@@ -112,10 +113,15 @@ export function withIndexKeysOf(replaced: Workload | undefined, workload: Worklo
   return { ...indexed, valueBytes: Math.max(0, workload.valueBytes - addedBytes) };
 }
 
-/** Makes a preset preload its items if the workload that it replaces does. */
-export function withInitialItemsOf(replaced: Workload | undefined, workload: Workload): Workload {
-  if (replaced === undefined || isRecorded(replaced) || isRecorded(workload)) return workload;
-  return replaced.finds === undefined ? workload : { finds: replaced.finds, ...workload };
+/** Gives a preset the initial items and the read level of the workload that it replaces. */
+export function withDefaultsOf(replaced: Workload | undefined, workload: Workload): Workload {
+  if (replaced === undefined || isRecorded(workload)) return workload;
+  const finds = isRecorded(replaced) ? undefined : replaced.finds;
+  return {
+    ...(finds !== undefined && { finds }),
+    ...workload,
+    ...(workload.inheritsReads && { reads: replaced.reads }),
+  };
 }
 
 export const isRecorded = (workload: Workload): workload is RecordedWorkload =>
@@ -201,6 +207,7 @@ const loadKeys: OptionKeys<Load> = { writes: true, ...generatedWorkloadKeys };
 export const workloadKeys: OptionKeys<Workload> = {
   ...generatedWorkloadKeys,
   arrivals: true,
+  inheritsReads: false,
   original: false,
   reservedIds: false,
 };
@@ -300,9 +307,7 @@ function resolveMix({ writes, mix }: Load): Mix {
   throw new RangeError(`expected a write fraction from 0 to 1, got ${writes}`);
 }
 
-function resolveReads(load: Pick<Load, "reads">): { readonly reads: Reads } {
-  const { reads } = load;
-  if (reads === undefined || hasDefaultReads(load)) return defaultReads;
+function resolveReads({ reads = "strong" }: Pick<Load, "reads">): { readonly reads: Reads } {
   if (typeof reads === "string" || (reads.strong >= 0 && reads.strong <= 1)) return { reads };
   throw new RangeError(`expected a fraction of strong reads from 0 to 1, got ${reads.strong}`);
 }

@@ -52,7 +52,8 @@ export const settings = {
     native: "W",
     default: "QUORUM",
     words: writeLevels,
-    meaning: "Consistency level for writes that do not specify one.",
+    meaning:
+      "Consistency level for writes that do not specify one. The name cassandra defaults to LOCAL_ONE.",
     source: "assumption: the usual choice when consistency matters; drivers default to LOCAL_ONE",
   }),
   strongReadLevel: levelChoice<ReadLevel | SerialLevel>(["ONE", "TWO", "THREE"], {
@@ -114,9 +115,9 @@ export const settings = {
     source: "Java driver 4, basic.request.default-idempotence",
   }),
   clockError: duration({
-    default: ms(10),
+    default: ms(1),
     meaning: "Maximum error, in either direction, of a clock that assigns write timestamps.",
-    source: "assumption: NTP keeps clocks within a few milliseconds of each other",
+    source: "assumption: the accuracy that AWS states for the Amazon Time Sync Service",
   }),
   zoneMapping: choice<"racks" | "data-centers" | "none">({
     default: "racks",

@@ -51,7 +51,7 @@ export const sdks: SdkPresets = {
     "botocore-1.43": "boto3 and botocore up to 1.43",
   },
   meaning:
-    "The AWS SDK whose timeout, retry and connection defaults to use: javascript (3.1166.0 and later; botocore 1.44.0 and later retries alike), java (2.58.0 and later), java-2.57 (and older 2.x) or botocore-1.43 (and older). The timeouts apply only if you set this. Individual settings override these defaults.",
+    "The AWS SDK whose timeout, retry and connection defaults to use: javascript (3.1166.0 and later; botocore 1.44.0 and later retries alike), java (2.58.0 and later), java-2.57 (and older 2.x) or botocore-1.43 (and older). Individual settings override these defaults.",
   source: "AWS developer blog, updated default retry behavior; the SDKs' source code",
 };
 
@@ -74,13 +74,4 @@ export const dynamodbDriver: Driver = {
     cancelled: { error: "transaction-canceled", reason: "TransactionConflict" },
   },
   reads: { strong: "linearizable", eventual: "weaker" },
-};
-
-/**
- * A write with multi-Region strong consistency waits for another Region, so the assumed timeout is
- * longer. An explicit SDK replaces it.
- */
-export const strongTableDriver: Driver = {
-  ...dynamodbDriver,
-  retries: { ...dynamodbDriver.retries!, settings: { timeout: seconds(3) } },
 };

@@ -63,8 +63,7 @@ export const settings = {
   readPreference: choice<ReadPreference>({
     default: "primary",
     words: readPreferences,
-    meaning:
-      "Which members serve reads. Linearizable reads always go to the primary, so any other value makes a workload's default reads eventual.",
+    meaning: "Which members serve reads. Linearizable reads always go to the primary.",
     source: "driver default",
   }),
   maxStaleness: duration({

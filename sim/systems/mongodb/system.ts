@@ -22,6 +22,7 @@ import { member } from "./member.ts";
 import { checkLayoutNames, createMembers, parseNames } from "./member-layout.ts";
 import type { MemberSetup } from "./member-setup.ts";
 import type { MongoRecord } from "./messages.ts";
+import { getDefaultWriteConcern } from "./oplog-writer.ts";
 import { initialOpTime } from "./optime.ts";
 import { type AliasedConfig, type Config, configure, settings } from "./settings.ts";
 import { findShardForHash } from "./sharding/cluster-map.ts";
@@ -111,6 +112,7 @@ function deploy(
       ...layout.entries,
     ],
     voters: config.shards === 0 ? layout.machines.map(({ name }) => name) : undefined,
+    writeLevel: getDefaultWriteConcern(layout.sets[0]!),
     stored,
     connections: {},
     entry: Object.fromEntries(entries.map(({ zone, name }) => [zone, name])),

@@ -23,8 +23,10 @@ export function relationalDriver(settings: readonly EffectiveSetting[]): Driver 
     getSetting("queryTimeout") === "0s";
   const bestGuarantee: ConsistencyGuarantee = isSafe ? "linearizable" : "weaker";
   const waitsForStandbys = ["on", "remote_apply"].includes(getSetting("synchronousCommit") ?? "");
+  const onPrimary = waitsForStandbys ? bestGuarantee : "weaker";
+  const readsStandbys = getSetting("standbyReads") === "on";
   return {
-    reads: { strong: waitsForStandbys ? bestGuarantee : "weaker", eventual: "weaker" },
+    reads: { strong: onPrimary, eventual: readsStandbys ? "weaker" : onPrimary },
     writes: {
       off: "weaker",
       local: "weaker",
@@ -41,9 +43,8 @@ export function relationalDriver(settings: readonly EffectiveSetting[]): Driver 
     locksReads: true,
     readPreference: {
       setting: "standbyReads",
-      ...(getSetting("standbyReads") === "on" && { value: "on" }),
+      ...(readsStandbys && { value: "on" }),
       primaryLevels: ["strong"],
-      defaultLevel: "the server in the client's zone",
     },
     retries: {
       retried: {

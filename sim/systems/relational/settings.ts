@@ -63,7 +63,7 @@ export const settings = {
     native: ["synchronous_node_count", "rpl_semi_sync_source_wait_for_replica_count"],
     default: 1,
     meaning:
-      "synchronous_node_count: number of standbys that must confirm a commit. 0 means asynchronous replication, which is the default in PostgreSQL and MySQL.",
+      "synchronous_node_count: number of standbys that must confirm a commit. 0 means asynchronous replication, which the names postgres and mysql default to.",
     source: "PostgreSQL manual, synchronous_standby_names; 1 as in managed multi-zone databases",
   }),
   synchronousMode: onOff({
@@ -256,7 +256,7 @@ export const settings = {
   standbyReads: onOff({
     default: false,
     meaning:
-      "Whether eventually consistent reads go to the server in the client's zone, which may be a standby. They never fall back to another server. With on, a workload's default reads are eventual.",
+      "Whether eventually consistent reads go to the server in the client's zone, which may be a standby. They never fall back to another server.",
     source: "PostgreSQL manual, hot standby; drivers must be configured for this",
   }),
   healthCheckInterval: duration({

@@ -78,11 +78,18 @@ function createSystem(options: Options, explicitNames: readonly string[]): Syste
     ...(warnings.length > 0 && { warnings }),
     deploy: (plan) => deploy(plan, config, options, explicitNames),
     with: (texts) =>
-      createSystem({ ...options, ...parseSettings(config, texts) }, [
+      createSystem({ ...options, ...withModeDefault(config, parseSettings(config, texts)) }, [
         ...explicitNames,
         ...Object.keys(resolveAliases("relational", texts)),
       ]),
   };
+}
+
+/** Turning a synchronous mode on selects one standby, which is the default of synchronous_node_count. */
+function withModeDefault(config: Config, changes: Partial<Config>): Partial<Config> {
+  const isTurnedOn =
+    (changes.replicationMode ?? "off") !== "off" && config.synchronousStandbys === 0;
+  return isTurnedOn ? { synchronousStandbys: 1, ...changes } : changes;
 }
 
 /**

@@ -188,7 +188,7 @@ function listChanges({ set, lease, start }: LabState, { topology }: Scenario) {
 async function loadScenario(request: LabRequest, catalog: Catalog): Promise<LoadedScenario> {
   const loadListed = (state: LabState, edits: readonly LabEdit[] = []) =>
     loadCatalogScenario(catalog, state, edits, readValues(state.set));
-  const converted = await convertLabLink(request, loadListed);
+  const converted = await convertLabLink(request, loadListed, parseLabFile);
   const { from, ...state } = converted.state;
   const { edits } = converted;
   if (from !== undefined)

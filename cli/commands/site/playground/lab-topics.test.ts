@@ -34,7 +34,7 @@ test.serial(
     const last = await getFingerprint();
     await page.reload();
     t.is(await getFingerprint(), last);
-    t.is(await follow("#scenario=hot-partition-throttling&seed=7&set=shards%3D1&v=2"), "");
+    t.is(await follow("#scenario=hot-partition-throttling&seed=7&set=shards%3D1&v=3"), "");
     t.is(await getFingerprint(), last);
     assertQuiet();
   },

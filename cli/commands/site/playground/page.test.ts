@@ -61,7 +61,7 @@ test.serial(
   "the first run shows the link's seed and no empty results [needs chromium]",
   async (t) => {
     const slow = "systems: [dynamodb]\nworkload: {rate: 50/s}\nduration: 30min";
-    const { page, getFingerprint } = await openLab(t, `${linkTo(slow)}&seed=42&v=2`);
+    const { page, getFingerprint } = await openLab(t, `${linkTo(slow)}&seed=42&v=3`);
     const results = page
       .getByText(/Select a time|Break or heal|same fingerprint/)
       .filter({ visible: true });
@@ -94,7 +94,7 @@ test.serial("a released link keeps its fingerprint [needs chromium]", async (t) 
   const { fingerprint } = runScenario(scenario, options).recording.result;
   t.is(await getFingerprint(), fingerprint);
   // The address now has the converted link.
-  t.regex(page.url(), /&faults=.*&start=fixed&v=2&/);
+  t.regex(page.url(), /&faults=.*&start=fixed&v=3&/);
   await page.reload();
   t.is(await getFingerprint(), fingerprint);
   await click(6, "Heal zone b");
@@ -190,14 +190,14 @@ test.serial(
     t.is(fingerprint, "868cf3efa2aeadba");
     t.regex(await page.inputValue("#lab-text"), /placement: fixed.*timerPhases: fixed/s);
     t.is(await replayDownload(t, page), fingerprint);
-    await follow(`${link}&v=2`);
+    await follow(`${link}&v=3`);
     t.not(await getFingerprint(), fingerprint);
     await follow("#scenario=my-table&seed=7");
     t.is(await getFingerprint(), "a521329c5dabe0fb");
     await follow("#scenario=leader-crash&seed=7");
     await page.reload();
     t.is(await getFingerprint(), "01e6a42f823ee59a");
-    await follow("#scenario=leader-crash&seed=7&v=2");
+    await follow("#scenario=leader-crash&seed=7&v=3");
     await page.reload();
     t.not(await getFingerprint(), "01e6a42f823ee59a");
   },

@@ -19,7 +19,7 @@ const recordExample = (name: string) =>
 const listCaptions = ({ steps }: Animation): string =>
   steps.flatMap(({ events }) => events!.map(({ text }) => text)).join(" ");
 
-for (const system of ["dynamodb", "mongodb", "postgresql"]) {
+for (const system of ["dynamodb", "mongodb", "postgres:on"]) {
   test(`${system} commits a write after two replicas have flushed it, and then responds [check]`, async (t) => {
     const { film } = await record(
       `systems: [${system}]\nworkload: { rate: 5/s, writes: 100% }\nduration: 1s`,
@@ -42,7 +42,7 @@ for (const system of ["dynamodb", "mongodb", "postgresql"]) {
 
 test("a leaderless system shows acknowledgments, but no log", async (t) => {
   const { film } = await record(
-    "systems: [cassandra]\nworkload: { rate: 5/s, writes: 100% }\nduration: 1s",
+    "systems: [cassandra:QUORUM]\nworkload: { rate: 5/s, writes: 100% }\nduration: 1s",
     1,
   );
   t.is(film!.logs, undefined);

@@ -30,7 +30,6 @@ import type { GuaranteeWatch } from "../simulate/guarantee-watch.ts";
 import { findAssumedValues } from "./assumed-values.ts";
 import { measureAvailability } from "./availability-metrics.ts";
 import { type CaseVerdict, runFinalChecks } from "./case-verdict.ts";
-import { findAssumedTimeout, listSdkVersions } from "./client-defaults.ts";
 import { listFaultEffects, listFaultWarnings } from "./fault-effects.ts";
 import { createOutageScopes, listNetworkSides } from "./outage-scopes.ts";
 import { listOverdueFindings } from "./overdue-findings.ts";
@@ -38,6 +37,7 @@ import { listPacketLossWarnings } from "./packet-loss-warning.ts";
 import { countMissedEntries } from "./required-expectations.ts";
 import { summarizeCase } from "./result-summary.ts";
 import { collectSystemMetrics, measureCase, measureFinalCopies } from "./run-metrics.ts";
+import { listSdkVersions } from "./sdk-versions.ts";
 import { selectChecks } from "./select-checks.ts";
 import { collectAffected, collectSystemFacts, findTimeline } from "./system-facts.ts";
 import { listUncheckedExpectations } from "./unchecked-expectations.ts";
@@ -85,7 +85,8 @@ export function inspectFinalState(
     watch,
     isComplete,
   );
-  const staleCause = checks.explainStaleReads?.(watch.describeRun());
+  const finished = watch.describeRun();
+  const staleCause = checks.explainStaleReads?.(finished);
   const finalFindings =
     isComplete && runFinalChecks({ expect: [...expect, ...guarantees] }, run, watch.findings);
   const measuring = skipsMetrics ? [] : recorders;
@@ -100,6 +101,7 @@ export function inspectFinalState(
     ...run,
     guarantees,
     explainNoGuarantee,
+    suggestion: expect.length > 0 ? checks.suggestLevel?.(finished) : undefined,
     historyFindings,
     overdueFindings: listOverdueFindings([...expect, ...guarantees], watch, isComplete),
     invariants,
@@ -217,7 +219,6 @@ export function buildCaseResult(
     ...(faultEffects.length > 0 && { faultEffects }),
     ...summarizeZones(history, staleness.reads.stale),
     ...observers.topology.facts(),
-    ...(!stopped && findAssumedTimeout(history, assembled.clientGroups)),
     ...(!stopped && findAssumedValues({ ...clientFacts, ...systemFacts }, assembled)),
     ...listSdkVersions(assembled.clientGroups),
   };
@@ -228,7 +229,6 @@ export function buildCaseResult(
     ...listNetworkWarnings(network, schedule),
     ...listPacketLossWarnings(assembled),
     ...listFaultWarnings(assembled, faultEffects),
-    ...(assembled.readWarnings ?? []),
     ...readWarnings,
   ];
   const result = {

@@ -20,6 +20,7 @@ import {
   type Property,
   runCheck,
 } from "../../../../properties/contracts/property.ts";
+import type { LevelSuggestion } from "../../../../properties/contracts/setup-checks.ts";
 import { checkLimit } from "../../../../properties/metrics/staleness/stale-shares.ts";
 import { noteWaiting } from "../../../../properties/outcome/waiting-limits.ts";
 import type { Measures } from "../../../../properties/results/measure.ts";
@@ -61,6 +62,7 @@ export interface CaseEvidence {
   readonly guarantees?: readonly Expectation[];
   /** By default, every check is guaranteed. */
   readonly explainNoGuarantee?: ExplainNoGuarantee;
+  readonly suggestion?: LevelSuggestion | undefined;
   /** True if versions are not positions in a single log, and so cannot refute linearizability. */
   readonly hasLocalVersions?: boolean | undefined;
   /** How many random faults were injected. Absent if none were requested. */
@@ -245,7 +247,13 @@ export function expectationVerdict({ expected, verdict }: PropertyResult): Verdi
 function evaluateExpectation(expectation: Expectation, evidence: CaseEvidence): PropertyResult[] {
   const { property, expected: expectedVerdict, because: expectedReason } = expectation;
   const finding = evidence.overdueFindings?.get(property) ?? evaluateCheck(property, evidence);
-  const notGuaranteed = findStanding(property, finding, evidence);
+  const reason = findStanding(property, finding, evidence);
+  const isUnmet = expectedVerdict === "holds" && finding.verdict === "broken";
+  const { suggestion } = evidence;
+  const notGuaranteed =
+    isUnmet && reason !== undefined && reason === suggestion?.reason
+      ? `${reason}; use ${suggestion.level}`
+      : reason;
   const toRow = (check: Parameters<typeof toPropertyResult>[0], result: Finding) =>
     toPropertyResult(check, result, expectedVerdict, expectedReason, notGuaranteed);
   const row = toRow(property, finding);

@@ -19,7 +19,6 @@ import {
   describeSimulatedCase,
   describeTotalRate,
   getTitle,
-  type UserChoices,
 } from "./simulated-case.ts";
 
 /** A longer list ends with the number of its other entries. */
@@ -28,14 +27,14 @@ const maxListed = 4;
 export function describeRunSetup(
   cases: readonly PreparedCase[],
   results: readonly CaseResult[],
-  choices: UserChoices,
+  { workload }: { readonly workload?: unknown },
 ): RunSetup {
   return {
     systems: [...new Set(cases.map(getTitle))],
     text: `Setup: ${describeCases(cases, results)}`,
     summary: summarizeCases(cases, results),
     cases: results.map((each, at) => describeCases([cases[at]!], [each]) + describeSettings(each)),
-    simulated: cases.map((each) => describeSimulatedCase(each, choices)),
+    simulated: cases.map((each) => describeSimulatedCase(each, workload !== undefined)),
   };
 }
 

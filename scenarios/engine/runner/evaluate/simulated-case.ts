@@ -6,27 +6,20 @@ import {
 } from "../../../../properties/contracts/system-checks.ts";
 import type { SimulatedCase } from "../../../../properties/results/run-inputs.ts";
 import { isRecorded, type Workload } from "../../../../sim/client/workload/workload.ts";
-import { hasName } from "../../../../sim/parts/settings/setting.ts";
 import { countOf, lengthText, plainText } from "../../../../sim/parts/text/number-text.ts";
 import { formatIndexKeys, listAssumedConstantKeys } from "../../index-keys.ts";
 import type { ClientGroup } from "../prepare/client-placement.ts";
 import type { PreparedCase } from "../prepare/prepare.ts";
-import { listReadLevels, usesDefaultReads } from "../prepare/read-preference.ts";
+import { listReadLevels } from "../prepare/read-levels.ts";
 
-/** The user's choices that the case itself does not record. */
-export interface UserChoices {
-  /** Setting overrides by name. */
-  readonly changes: Readonly<Record<string, string>>;
-  readonly level?: { readonly reads?: string; readonly writes?: string };
-  /** Replaces the scenario's workload. */
-  readonly workload?: Workload;
-}
-
-export function describeSimulatedCase(prepared: PreparedCase, choices: UserChoices): SimulatedCase {
+/** @param isReplaced another workload replaces the scenario's */
+export function describeSimulatedCase(prepared: PreparedCase, isReplaced = false): SimulatedCase {
   const { clientGroups: groups } = prepared.assembled;
-  const assumed = listAssumptions(prepared, choices);
+  const assumed = listAssumptions(prepared, isReplaced);
+  const levels = describeLevels(prepared);
   return {
     database: getTitle(prepared),
+    ...(levels && { levels }),
     ...(groups.length > 0 && describeLoad(groups)),
     ...(groups.length > 0 &&
       groups.every(({ workload }) => !workload.retries) && { hasNoRetries: true }),
@@ -82,23 +75,23 @@ function describeLoad(groups: readonly ClientGroup[]): Pick<SimulatedCase, "load
   return { load: describeTotalRate(groups) ?? `${range.join(" to ")} requests/s`, duration };
 }
 
-function listAssumptions({ chosen, assembled }: PreparedCase, choices: UserChoices): string[] {
-  const { system, clientGroups } = assembled;
-  const level = { ...chosen.column?.level, ...choices.level };
-  const names = [...Object.keys(choices.changes), ...(chosen.column?.userSettings ?? [])];
+function describeLevels({ assembled: { system, clientGroups, deployment } }: PreparedCase) {
   const workloads = clientGroups.map(({ workload }) => workload);
-  const ofSystem = getSystemChecks(system).listAssumedDefaults?.(getSettingValues(system), {
-    hasDefaultReads: level.reads === undefined && workloads.some(usesDefaultReads),
-    hasDefaultWrites: level.writes === undefined && workloads.some(usesDefaultWrites),
-    isUnset: (name) =>
-      system.settings.every(
-        (each) =>
-          !hasName(each, name) || (each.isDefault && !names.some((set) => hasName(each, set))),
-      ),
+  return getSystemChecks(system).describeLevels?.(getSettingValues(system), {
+    reads: [...new Set(workloads.flatMap(listReadLevels))],
+    writes: [...new Set(workloads.flatMap(listWriteLevels))].map(
+      (level) => level ?? deployment.writeLevel,
+    ),
   });
-  const ofWorkload = Object.entries((!choices.workload && chosen.table?.assumedWorkload) || {})
-    .filter(([option]) => option !== "reads" || level.reads === undefined)
-    .map(([option, value]) => `${option} ${value}`);
+}
+
+function listAssumptions({ chosen, assembled }: PreparedCase, isReplaced: boolean): string[] {
+  const { system, clientGroups } = assembled;
+  const workloads = clientGroups.map(({ workload }) => workload);
+  const ofSystem = getSystemChecks(system).listAssumedDefaults?.(getSettingValues(system));
+  const ofWorkload = Object.entries((!isReplaced && chosen.table?.assumedWorkload) || {}).map(
+    ([option, value]) => `${option} ${value}`,
+  );
   // A slow disk would delay the reads of a real database whose data exceeds its cache.
   const needsCache =
     assembled.schedule.some(({ kind }) => kind === "slow-disk") &&
@@ -120,11 +113,15 @@ function describeConstantKeys(workloads: readonly Workload[]): readonly string[]
 
 const readKinds = ["get", "query", "scan", "transactGet"];
 
-function usesDefaultWrites(workload: Workload): boolean {
-  if (isRecorded(workload))
-    return workload.original === undefined || usesDefaultWrites(workload.original);
-  return (
-    workload.writeConsistency === undefined &&
-    Object.entries(workload.mix).some(([kind, weight]) => weight > 0 && !readKinds.includes(kind))
+function listWriteLevels(workload: Workload): readonly (string | undefined)[] {
+  if (isRecorded(workload)) {
+    const { calls, operations } = workload.arrivals.log;
+    if (calls === undefined) return operations.some((each) => each !== "get") ? [undefined] : [];
+    const writes = calls.filter(({ kind }) => !/^(get|query|scan|transact-get)$/.test(kind));
+    return writes.map((call) => ("consistency" in call ? call.consistency : undefined));
+  }
+  const hasWrites = Object.entries(workload.mix).some(
+    ([kind, weight]) => weight > 0 && !readKinds.includes(kind),
   );
+  return hasWrites ? [workload.writeConsistency] : [];
 }

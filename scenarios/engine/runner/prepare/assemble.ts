@@ -13,9 +13,9 @@ import type { SdkOptions } from "../../../../sim/client/sdk.ts";
 import type { ClientSettings } from "../../../../sim/client/settings.ts";
 import {
   type Workload,
+  withDefaultsOf,
   withDefaultTable,
   withIndexKeysOf,
-  withInitialItemsOf,
 } from "../../../../sim/client/workload/workload.ts";
 import { explainEmptyFault, type FaultSpec } from "../../../../sim/faults/schedule.ts";
 import { runActivity } from "../../../../sim/kernel/activity.ts";
@@ -52,7 +52,6 @@ import { type LateTargets, planLateTargets } from "./late-targets.ts";
 import { buildNetworkSpec } from "./network-spec.ts";
 import { type Phases, planPhases } from "./phases.ts";
 import { addRandomFaults, hasRandomFaults, listRandomFaultWarnings } from "./random-faults.ts";
-import { applyReadPreference } from "./read-preference.ts";
 import type { FaultPeer } from "./shared-faults.ts";
 import { toSimulationOptions } from "./simulation-options.ts";
 import { validateExpectations } from "./validate-expectations.ts";
@@ -91,8 +90,6 @@ export interface Assembled {
   readonly emptyFaults?: readonly FaultSpec[];
   readonly lateHeals?: Case["lateHeals"];
   readonly faultWarnings?: readonly string[];
-  /** How a read preference changed the read level, or why it has no effect. */
-  readonly readWarnings?: readonly string[];
   readonly faults: readonly Fault[];
   readonly isLeader?: SimulationOptions["isLeader"];
   /** Present if the schedule names roles until the run has resolved them. */
@@ -139,9 +136,16 @@ export function assemble(
   const { loadEnds } = phases;
 
   const { retries } = driver;
-  const groups = buildClientGroups({ zones, workload, tenants, settings, retries, sdk, loadEnds });
+  const clientGroups = buildClientGroups({
+    zones,
+    workload,
+    tenants,
+    settings,
+    retries,
+    sdk,
+    loadEnds,
+  });
   const { expect } = scenarioCase;
-  const { clientGroups, readWarnings } = applyReadPreference(groups, driver, expect);
   const workloads = clientGroups.map((group) => group.workload);
   for (const each of workloads) validateWorkloadSupport(system.name, driver, each);
 
@@ -215,7 +219,6 @@ export function assemble(
     system,
     clientSettings: settings,
     clientGroups,
-    readWarnings,
     ...inputs,
     hasPools: deployment.placements.some(({ role }) => role.poolsConnections === true),
     regions,
@@ -253,7 +256,7 @@ function listInitialItems(workloads: readonly (Workload | undefined)[]) {
 function replaceWorkload(original: Workload | undefined, replacement: Workload | undefined) {
   if (replacement === undefined) return original;
   const onTable = withDefaultTable(replacement, original?.table);
-  return withIndexKeysOf(original, withInitialItemsOf(original, onTable));
+  return withIndexKeysOf(original, withDefaultsOf(original, onTable));
 }
 
 function planFaults(

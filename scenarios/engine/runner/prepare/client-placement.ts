@@ -33,8 +33,6 @@ export interface ClientGroup {
   readonly tenant: string | undefined;
   readonly workload: Workload;
   readonly settings: ClientSettings;
-  /** The system has SDK presets, but no setting chose an SDK or a timeout for these clients. */
-  readonly hasAssumedTimeout?: boolean;
   /** The versions that the chosen SDK preset stands for. */
   readonly sdkVersions?: string | undefined;
   readonly from: Duration;
@@ -86,7 +84,6 @@ export function buildClientGroups({
             tenant: undefined,
             workload,
             settings,
-            hasAssumedTimeout: isTimeoutAssumed(retries, sdk),
             sdkVersions: findSdkVersions(sdk?.isChosen ? settings.sdk : undefined, retries),
             clients: own,
           },
@@ -96,9 +93,6 @@ export function buildClientGroups({
     ),
   ];
 }
-
-const isTimeoutAssumed = (retries?: RetryPolicy, sdk?: SdkOptions): boolean =>
-  retries?.sdks !== undefined && sdk?.usesSdkTimeout === true && !sdk.isChosen;
 
 const findSdkVersions = (name?: string, retries?: RetryPolicy) =>
   name === undefined ? undefined : retries?.sdks?.versions?.[name];
@@ -129,7 +123,6 @@ function buildTenantGroup(
     tenant: name,
     workload: rates === undefined ? workload : withRateSteps(name, workload, rates),
     settings: applyClientChanges(settings, own, retries, sdk),
-    hasAssumedTimeout: isTimeoutAssumed(retries, sdk) && (own?.sdk ?? own?.timeout) === undefined,
     sdkVersions: findSdkVersions(own?.sdk ?? (sdk?.isChosen ? settings.sdk : undefined), retries),
     from,
     until: Math.min(until, loadEnds) as Duration,

@@ -66,13 +66,11 @@ export const getSdkOptions = (
  */
 export function resolveClientOverrides(
   system: System,
-  deployment: Pick<Scenario, "client">,
   texts: Readonly<Record<string, string>>,
 ): Partial<ClientSettings> {
-  const settings = resolveClientSettings(system, deployment, texts);
+  const settings = resolveClientSettings(system, {}, texts);
   if (getSystemDriver(system).retries?.sdks === undefined) return settings;
-  const given = { ...mergeClientChanges(deployment.client), ...texts };
-  return Object.fromEntries(Object.entries(settings).filter(([name]) => name in given));
+  return Object.fromEntries(Object.entries(settings).filter(([name]) => name in texts));
 }
 
 const formatUnknownSetting = (name: string, table: Settings): string =>

@@ -36,6 +36,7 @@ export const drawCapacityRun: FuzzGenerator = (random) => {
       ...drawNetwork(random),
     },
     tenants: [0, 1].map((index) => drawTenant(random, index, writeFraction)),
+    client: { timeout: seconds(1), maxConnections: 0 },
     faults: drawRestarts(random, settings),
     randomFaults: { intensity: 0.3 },
     duration: ms(durationMs),

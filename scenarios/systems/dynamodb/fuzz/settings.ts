@@ -65,6 +65,7 @@ export const drawFleetSettings = (random: RandomStream): Partial<Config> => ({
 
 export const drawClientSettings = (random: RandomStream): Partial<ClientSettings> => ({
   timeout: ms(pick(random, [100, 200])),
+  maxConnections: 0,
   attempts: 3,
   retryBaseDelay: ms(20),
   throttlingBaseDelay: ms(20),

@@ -7,19 +7,13 @@ import { writeConcerns } from "../concerns.ts";
 /**
  * Describes MongoDB's read and write concerns to clients. The guarantees of a strong read, and of a
  * write with no explicit concern, depend on the settings.
- *
- * @param hasChosenLevel the user has set `strongReadLevel`, even if to its default value
  */
-export function mongodbDriver(
-  settings: readonly EffectiveSetting[],
-  hasChosenLevel = false,
-): Driver {
+export function mongodbDriver(settings: readonly EffectiveSetting[]): Driver {
   const getSetting = (name: string) => findSettingValue(settings, name);
   const preference = getSetting("readPreference")!;
   const primaryLevels = ["strong", "eventual"].filter(
     (level) => getSetting(`${level}ReadLevel`) === "linearizable",
   );
-  const hasDefaultLevel = !hasChosenLevel && !primaryLevels.includes("eventual");
   return {
     reads: {
       strong: getSetting("strongReadLevel") === "linearizable" ? "linearizable" : "weaker",
@@ -42,9 +36,6 @@ export function mongodbDriver(
       setting: "readPreference",
       ...(preference !== "primary" && { value: preference }),
       primaryLevels: [...primaryLevels, "linearizable"],
-      ...(hasDefaultLevel && {
-        defaultLevel: `the default read concern ${getSetting("eventualReadLevel")}`,
-      }),
     },
     retries: {
       // The driver role performs MongoDB's own retries. These settings describe the application.

@@ -19,7 +19,7 @@ export const lockSettings = {
     default: "shared",
     words: ["shared", "dedicated"],
     meaning:
-      "Whether the lock service (etcd) shares the database machines and fails with them, or has its own machine in each zone. The names postgres and mysql, and scenario files, default to dedicated.",
+      "Whether the lock service (etcd) shares the database machines and fails with them, or has its own machine in each zone. The names postgres and mysql default to dedicated.",
     source: "assumption: both layouts are common",
   }),
   voterZones: text({

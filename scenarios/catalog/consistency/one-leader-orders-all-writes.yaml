@@ -6,7 +6,13 @@ source: DynamoDB's paper (ATC '22), §3 (all writes of a key pass the leader, wh
 systems: [dynamodb-partition]
 # TCP would drop the duplicates, so messages are datagrams.
 topology: { leader: a, transport: datagrams, warmStart: false, placement: fixed }
-workload: { clients: 12, rate: 100/s, requests: { get: 0.3, put: 0.5, add-one: 0.2 }, reads: strong, keys: zipf:0.8:6, items: 0 }
+workload:
+  clients: 12
+  rate: 100/s
+  requests: { get: 0.3, put: 0.5, add-one: 0.2 }
+  reads: strong
+  keys: zipf:0.8:6
+  items: 0
 faults:
   - { at: 1s, duplication: 20%, for: 11s }
   - { at: 1s, slow-link: 20ms, jitter: 18ms, for: 11s }

@@ -6,7 +6,13 @@ source: MongoDB's manual, sharded cluster balancer, and range migration procedur
 systems: [mongodb]
 settings: { shards: 3, initiallyPopulatedShards: 1, rangeSize: 1400, migrationBatchSize: 1, balancerInterval: 200ms }
 topology: { zones: { a: 3, b: 3, c: 3 }, warmStart: false, placement: fixed }
-workload: { rate: 500/s, requests: { get: 0.3, add-one: 0.7 }, reads: strong, keys: zipf:0.5:200, valueBytes: 100, items: 0 }
+workload:
+  rate: 500/s
+  requests: { get: 0.3, add-one: 0.7 }
+  reads: strong
+  keys: zipf:0.5:200
+  valueBytes: 100
+  items: 0
 duration: 3s
 ending: { settle: 10s }
 expect: { holds: [strong-reads-linearizable] }

@@ -1,6 +1,6 @@
-import { getSystemFamily } from "../../../sim/parts/settings/system-family.ts";
 import test from "ava";
 import { metricRecords } from "../../../properties/results/metric-records/metric-records.ts";
+import { getSystemFamily } from "../../../sim/parts/settings/system-family.ts";
 import { runFile } from "../run-file.test-helper.ts";
 import { parseScenario } from "../scenario-file.ts";
 import { findBoundedMetric } from "./metrics.ts";

@@ -147,7 +147,7 @@ for (const [name, file] of Object.entries({
 }
 
 test("Cassandra's lost copies do not excuse the lost increment of another counter [slow]", async (t) => {
-  const file = wipe("cassandra:ONE").replace("put", "add-one");
+  const file = wipe("cassandra:ONE").replace("put", "add-one, items: 0");
   t.is(await explainDroppedWrite(file, "no-lost-updates"), undefined);
   t.is((await run(file)).verdict, "holds");
   t.is((await run(`${file}\nexpect: { holds: no-lost-updates }`)).verdict, "broken");

@@ -140,6 +140,7 @@ test("a run in which a planned event did not happen has no good outcome", async 
 
 const globalTable = (faults: string, topology = "", workload = "") => `
 systems: [dynamodb]
+client: { timeout: 1s }
 topology:
   regions: { east: { clients: 2 }, west: { clients: 0 } }
   ${topology}

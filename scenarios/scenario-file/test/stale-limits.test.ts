@@ -45,6 +45,6 @@ test("a limit has the standing of the reads that it counts [slow]", async (t) =>
   t.regex(index.standing!, /^met, but not guaranteed, because/);
   const weak = await checkLimit("dynamodb:eventual", "writes: 0.5", "staleReads: { max: 0 }");
   t.regex(weak.standing!, /^none seen, but not guaranteed, because/);
-  const sql = await checkLimit("postgres", mixed, "indexQueriesMissingItems: { max: 0 }");
+  const sql = await checkLimit("postgres:on", mixed, "indexQueriesMissingItems: { max: 0 }");
   t.like(sql, { verdict: "holds", standing: undefined });
 });

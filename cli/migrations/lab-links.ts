@@ -5,6 +5,7 @@ import {
   type KeyChange,
   type LabRequest,
   type LabState,
+  linkedValues,
 } from "../../reports/browser/lab-protocol.ts";
 import { isPath } from "../../scenarios/engine/overrides/variants.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
@@ -41,9 +42,23 @@ export async function convertLabLink(
     const faults = [...scenario.faults, ...parseCuts(link.cuts, scenario)];
     state = { ...state, faults: JSON.stringify(faults) };
   }
-  if (link.v !== "3" && state.file !== undefined)
+  // A link without a seed was typed, and not written by a page.
+  if (link.v === "3" || (link.v ?? link.seed) === undefined) return { state, edits };
+  if (state.file !== undefined)
     edits = [{ kind: "keys", changes: await listFileDefaults(state.file, parseFile) }, ...edits];
+  if (state.scenario !== undefined)
+    state = withCatalogDefaults(state, (await loadCatalogScenario(state)).scenario);
   return { state, edits };
+}
+
+function withCatalogDefaults(state: LabState, scenario: Scenario): LabState {
+  const values = new URLSearchParams(state.set);
+  const old = listOldDefaults(scenario, { changes: Object.fromEntries(values) });
+  // The playground can edit only the files with controls.
+  for (const [name, value] of Object.entries(old))
+    if (linkedValues.test(name) && (!isPath(name) || scenario.file?.controls))
+      values.set(name, value);
+  return values.size === 0 ? state : { ...state, set: String(values) };
 }
 
 /** Writes out the defaults of the releases up to 0.9.0. */

@@ -22,6 +22,10 @@ export interface LabState {
   readonly link?: Readonly<Record<string, string>>;
 }
 
+/** The settings and paths that a link to a catalog scenario may set besides its controls. */
+export const linkedValues =
+  /^(cases\.\d+\.)?(client\.(timeout|maxConnections)|(settings\.)?clockError|workload\.(items|reads))$/;
+
 /** The topology keys with which a run starts in the same way on every seed. */
 export const fixedStart = { placement: "fixed", timerPhases: "fixed", warmStart: false };
 

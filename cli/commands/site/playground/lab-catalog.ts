@@ -1,6 +1,10 @@
 /** Applies the lab's faults and controls to a scenario of the catalog. */
 
-import type { LabEdit, LabState } from "../../../../reports/browser/lab-protocol.ts";
+import {
+  type LabEdit,
+  type LabState,
+  linkedValues,
+} from "../../../../reports/browser/lab-protocol.ts";
 import { resolveScenarioAlias } from "../../../../scenarios/catalog/aliases.ts";
 import { editScenario } from "../../../../scenarios/engine/overrides/edit-scenario.ts";
 import { replaceFaults } from "../../../../scenarios/engine/overrides/fault-replacement.ts";
@@ -40,7 +44,10 @@ export async function loadCatalogScenario(
   if (!Object.hasOwn(catalog, name))
     throw new InputError(`unknown scenario "${name}"${didYouMean(name, Object.keys(catalog))}`);
   const listed = (await catalog[name]!()).default;
-  rejectUnknownControls(listed, values);
+  rejectUnknownControls(
+    listed,
+    Object.fromEntries(Object.entries(values).filter(([each]) => !linkedValues.test(each))),
+  );
   const scenario = await editScenario(listed, values);
   const state = { ...labState, scenario: name };
   if (state.faults === undefined) return { scenario, state };

@@ -10,3 +10,9 @@ export const decideComparison = (systems: readonly ComparedSystem[]): Verdict =>
       ...expectations.map(({ verdict }) => verdict),
     ]),
   );
+
+/** A comparison in which no database ran has checked nothing. */
+export function decideWholeComparison(systems: readonly ComparedSystem[]): Verdict {
+  const hasRun = systems.some(({ notComparable }) => notComparable === undefined);
+  return worstVerdict([decideComparison(systems), hasRun ? "holds" : "unknown"]);
+}

@@ -65,11 +65,11 @@ export const passSentence = "no check failed unexpectedly.";
 /** Names the first check that decided the verdict. */
 export function explainVerdict(systems: readonly ComparedSystem[], verdict: Verdict): string {
   if (verdict === "holds") return passSentence;
-  const [first] = systems.flatMap((system) =>
+  const [first = "no database could run the scenario"] = systems.flatMap((system) =>
     [
       ...(verdict === "broken" ? describeViolations : describeUndecided)(system),
       ...describeExpectations(system.expectations?.filter((each) => each.verdict === verdict)),
     ].map((text) => `${system.name} ${text}`),
   );
-  return `${first!.replace(/\.$/, "")}.`;
+  return `${first.replace(/\.$/, "")}.`;
 }

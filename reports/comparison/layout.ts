@@ -1,7 +1,7 @@
 /** The layout of a comparison on one seed. */
 
 import { listAssumptionNotes } from "../../properties/outcome/assumed-values.ts";
-import { decideComparison } from "../../properties/outcome/comparison-verdict.ts";
+import { decideWholeComparison } from "../../properties/outcome/comparison-verdict.ts";
 import { capitalize } from "../../properties/outcome/findings.ts";
 import { isMarkedRow } from "../../properties/outcome/scorecard.ts";
 import { formatComparisonSetup } from "../../properties/outcome/setup-line.ts";
@@ -34,7 +34,7 @@ export function createComparisonLayout(
   const { systems, notes = [] } = comparison;
   const scorecard = createScorecard(comparison);
   const { table, omitted, listNotes } = createBriefTable(scorecard, comparison, isPage);
-  const verdict = decideComparison(systems);
+  const verdict = decideWholeComparison(systems);
   const sharedNotes = [
     ...(verbose ? scorecard.notes : scorecard.warnings),
     ...[...notes, describeInapplicableFaults(systems) ?? []]

@@ -1,6 +1,6 @@
 /** Runs comparisons as parallel tasks: one per column for one seed, or one per seed for a range. */
 
-import { decideComparison } from "../../../properties/outcome/comparison-verdict.ts";
+import { decideWholeComparison } from "../../../properties/outcome/comparison-verdict.ts";
 import type { ComparedSystem } from "../../../properties/results/comparison-result.ts";
 import { type ColumnPlan, compare, planComparison } from "../../../scenarios/comparison/compare.ts";
 import { planTradeOffs } from "../../../scenarios/comparison/trade-offs.ts";
@@ -99,7 +99,7 @@ const createSeedRunner =
     // Only the report of a single seed needs the time series and the whole result.
     const reduced = systems.map(({ result: _, ...each }) => ({ ...each, course: [] }));
     const comparison = { ...header, systems: reduced };
-    return { ...createEmptyLine(unit), verdict: decideComparison(systems), comparison };
+    return { ...createEmptyLine(unit), verdict: decideWholeComparison(systems), comparison };
   };
 
 /** Runs all columns of one seed on this thread. */

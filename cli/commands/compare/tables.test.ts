@@ -7,11 +7,11 @@ import { createTestCli } from "../../commands.test-helper.ts";
 
 const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
 
-async function runAsJson(t: ExecutionContext, line: string, file?: object) {
+async function runAsJson(t: ExecutionContext, line: string, file?: object, expected = 0) {
   const cli = createTestCli(t).with({ scenarios });
   if (file !== undefined) writeFileSync(join(cli.directory, "f.json"), JSON.stringify(file));
   const { code, out, err } = await cli.type(...`${line} --seed 1 --json --no-report`.split(" "));
-  t.is(code, 0, err || out);
+  t.is(code, expected, err || out);
   return JSON.parse(out);
 }
 
@@ -158,12 +158,17 @@ test("transactions from a flag need a file's table to have them", async (t) => {
 });
 
 test("a database that has no target for a fault gets a dash", async (t) => {
-  const { systems } = await runAsJson(t, "compare f.json --systems dynamo", {
-    systems: ["postgres"],
-    workload: { rate: "5/s" },
-    faults: [{ at: "1s", crash: "lock-servers" }],
-    duration: "2s",
-  });
+  const { systems } = await runAsJson(
+    t,
+    "compare f.json --systems dynamo",
+    {
+      systems: ["postgres"],
+      workload: { rate: "5/s" },
+      faults: [{ at: "1s", crash: "lock-servers" }],
+      duration: "2s",
+    },
+    2,
+  );
   t.regex(systems.dynamo.notComparable, /^a fault does not apply to it: .*lock-servers/);
 });
 
@@ -192,6 +197,8 @@ test("DynamoDB gets a dash in a scenario with two zones", async (t) => {
   const { systems } = await runAsJson(
     t,
     "compare mongodb-write-concerns --systems dynamodb --length 1s",
+    undefined,
+    2,
   );
   t.is(systems.dynamodb.notComparable, "it needs three zones with storage nodes");
 });

@@ -1,6 +1,6 @@
 /** The verdict of a comparison, and the sentence that explains it in the terminal and in JSON. */
 
-import { decideComparison } from "../../../properties/outcome/comparison-verdict.ts";
+import { decideWholeComparison } from "../../../properties/outcome/comparison-verdict.ts";
 import {
   describeUnchecked,
   omitUndecided,
@@ -24,7 +24,7 @@ export function explainComparison(
   systems: readonly ComparedSystem[],
   unchecked: Comparison["unchecked"],
 ): ExplainedVerdict {
-  const verdict = decideComparison(systems);
+  const verdict = decideWholeComparison(systems);
   const expectations = systems.flatMap((each) => each.expectations ?? []);
   const gaps = describeUnchecked(omitUndecided(unchecked, expectations));
   return { verdict, sentence: explainVerdict(systems, verdict) + gaps };

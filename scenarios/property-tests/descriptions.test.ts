@@ -16,7 +16,7 @@ import { fillInDuration } from "./duration.ts";
 import { everyScenarioHolds } from "./fixed-seed.test-helper.ts";
 import type { GeneratedOptions } from "./generated-options.ts";
 
-const base = { systems: "dynamodb-partition", workload: { rate: "20/s", keys: 3 } };
+const base = { systems: "dynamodb-partition:strong", workload: { rate: "20/s", keys: 3 } };
 const millis = (min: number, max: number) => fc.integer({ min, max }).map((n) => `${n}ms`);
 const findFile = ({ message }: Error) => /^# Save as .*?^seed: .*?$/ms.exec(message)![0];
 
@@ -45,7 +45,7 @@ test("short and overlapping faults are ordinary samples [slow]", (t) => {
     at: millis(0, 2_000),
     for: millis(0, 2_000),
   });
-  const keys = { systems: "dynamodb", duration: "5s", expect: { holds: "linearizable" } };
+  const keys = { systems: "dynamodb:strong", duration: "5s", expect: { holds: "linearizable" } };
   t.notThrows(
     check(
       fc.array(fault, { maxLength: 3 }).map((faults) => ({ ...keys, faults })),
@@ -132,7 +132,7 @@ test("only the unfinished limit is taken from the longer run", (t) => {
 test("a lag at the end of the workload is decided [slow]", async (t) => {
   const lag = (max: string) =>
     checkOne({
-      systems: "dynamodb",
+      systems: "dynamodb:strong",
       table: { indexes: [{ partitionKey: "state" }] },
       workload: { rate: "20/s", requests: "put", items: 0 },
       duration: "2s",

@@ -28,7 +28,9 @@ const readAddedFault = ({ message }: Error): object =>
   parse(/by adding the fault (\{.*\})\.$/m.exec(message)![1]!);
 
 test("the suggested fault makes a crash tear a write on every seed [slow]", (t) => {
-  const draw = (...added: object[]) => drawCrashes("dynamodb-partition", "torn-write", ...added);
+  const keys = { workload: { reads: "strong", items: 0 }, client: { timeout: "1s" } };
+  const draw = (...added: object[]) =>
+    drawCrashes("dynamodb-partition", "torn-write", ...added).map((each) => ({ ...each, ...keys }));
   const error = t.throws(check(draw(), { seed: 1 }), { message: /^None of 50 runs tested/ });
   // A search with fewer runs has fewer chances to tear a write.
   for (let seed = 1; seed <= 20; seed += 1)

@@ -108,7 +108,7 @@ test("a pass without a guarantee of durability suggests a network partition", (t
 
 test("guaranteed passes, outage limits and limits above 0 print nothing [slow]", (t) => {
   const expect = { ...fresh, ...limit("staleReads", 0), maxOutage: "5s" };
-  t.deepEqual(listLines({ systems: "dynamodb", expect }), []);
+  t.deepEqual(listLines({ systems: "dynamodb:strong", expect }), []);
   t.deepEqual(listLines({ systems: "dynamodb:eventual", expect: limit("staleReads", "2%") }), []);
 });
 

@@ -21,10 +21,10 @@ consistent?
   database                       not served on side  longest   stale   lost
                                  majority  minority  wait      reads   writes
 Gave up availability (CP)
-  dynamodb                       0.53 %    98.4 %    4.13 s    none    none
+  dynamodb                       0.53 %    98.4 %    4.37 s    none    none
   cassandra:QUORUM               2.95 %    100 %     2.00 s    none    none seen
   mongodb:majority+linearizable  none      100 %     39.6 s    none    none
-  postgres:on                    43.3 %    91 %      5 s       none    none
+  postgres:on                    43.3 %    84 %      5 s       none    none
 Gave up consistency (AP)
   dynamo                         none      none      1.05 s    41.1 %  none
   cassandra:ONE                  2.95 %    25.5 %    2 s       35.8 %  none seen
@@ -32,11 +32,14 @@ Gave up both
   dynamodb:eventual              0.53 %    52.7 %    1.56 s    25.2 %  none
 ✖ mongodb:w:1+local              none      83.5 %    35.6 s    6.36 %  15
   mongodb:majority+local         none      91.5 %    39.6 s    none    none
-✖ postgres:local                 43.3 %    79.8 %    5 s       7.35 %  21
+✖ postgres:local                 43.3 %    66 %      5 s       6.71 %  34
 
-  setup  5 databases, 10 requests/s for 64 s. From 2 s to 62 s, zone a was
-         partitioned from zones b and c. Assumed for Dynamo: R=2, W=2. Assumed
-         for PostgreSQL: failover by Patroni.
+  setup  DynamoDB (strong or eventual reads), Dynamo (R2W2 quorums), Cassandra
+         (ONE or QUORUM writes and reads), MongoDB (w:1 or majority writes,
+         local or linearizable reads) and PostgreSQL (asynchronous or
+         synchronous replication), 10 requests/s for 64 s. From 2 s to 62 s,
+         zone a was partitioned from zones b and c. Assumed for PostgreSQL:
+         failover by Patroni.
   note   cassandra:ONE: available, as no outage lasted to the partition's end
   note   cassandra:QUORUM: no stale reads seen, but not guaranteed
   note   mongodb:majority+local: no stale reads seen, but not linearizable
@@ -62,12 +65,15 @@ test("at 80 columns, cp-vs-ap has one line per database, and its page has the sa
 
 test("--verbose adds the outages and setups [slow]", async (t) => {
   const { text } = await compare(t, "cp-vs-ap --systems dynamodb --verbose --no-report");
-  t.regex(text, /not served write outage, .* dynamodb 31\.3 % failed 1\.89 s to 2\.63 s 59\.8 s/);
+  t.regex(text, /not served write outage, .* dynamodb 31\.3 % failed 1\.90 s to 2\.64 s 59\.8 s/);
   t.regex(text, /an on-demand table .* The majority side was zones b and c\./);
 });
 
 test("a qualification of an outage is a note [slow]", async (t) => {
-  const { out, text } = await compare(t, "leader-election --systems cassandra --no-report");
+  const { out, text } = await compare(
+    t,
+    "leader-election --systems cassandra:ONE,cassandra:QUORUM --no-report",
+  );
   t.regex(out, /^ {2}cassandra:ONE .* s to [\d.]+ s .*\n {2}cassandra:QUORUM /m);
   t.regex(text, /note cassandra:ONE, cassandra:QUORUM: write outage [^:]+ for some keys/);
   t.regex(text, /note The fault on the leader lasts 60 s instead of 4 s/);

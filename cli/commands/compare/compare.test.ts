@@ -12,7 +12,7 @@ test("in a network partition, DynamoDB rejects the minority side, Dynamo and Cas
       "compare",
       "network-partition",
       "--systems",
-      "dynamodb,dynamo,cassandra",
+      "dynamodb,dynamo,cassandra:ONE,cassandra:QUORUM",
       "--seed",
       "7",
       "--json",
@@ -97,7 +97,7 @@ test("depending on the system, an index lags its table, is updated with its row,
   const { dynamodb, dynamo, "postgres:on": relational } = JSON.parse(out).systems;
   t.true(dynamodb.indexLagP50 > 5);
   t.true(dynamodb.indexOwnWriteMissRate > 0);
-  t.is(relational.indexOwnWriteMissRate, 0);
+  t.is(relational.staleQueries, 0);
   t.deepEqual(dynamo.unsupported, ["query"]);
   t.false("queryLatencyP50" in dynamo);
 });

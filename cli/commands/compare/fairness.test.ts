@@ -31,7 +31,7 @@ const getMinimumShare = (name: string, usual: number) =>
 test("a partition outlasts every failover, so weak levels lose acknowledged writes [slow]", async (t) => {
   const { systems, faults, notes } = await compareAsJson(
     t,
-    "minority-cut --systems mongodb,relational",
+    "minority-cut --systems mongodb:w:1+local,mongodb:majority+local,mongodb:majority+linearizable,postgres:local,postgres:on",
   );
   t.like(faults, [{ from: 5e6, until: 65e6 }]);
   t.regex(notes[0], /lasts 60\ss instead of 10\ss/);
@@ -60,7 +60,8 @@ test("a partition outlasts every failover, so weak levels lose acknowledged writ
 });
 
 test("the assumed clock error that decides Cassandra's verdict has a control run [slow]", async (t) => {
-  const words = "minority-cut --length 3s --rate 200/s --systems cassandra:QUORUM";
+  const words =
+    "minority-cut --length 3s --rate 200/s --systems cassandra:QUORUM --set clockError=10ms";
   const { linearizable, staleReads, control } = (await compareAsJson(t, words)).systems[
     "cassandra:QUORUM"
   ];
@@ -90,7 +91,7 @@ test("a column does not depend on the other columns, and all leaders start in on
 test("a column's level replaces that of the scenario's own case [slow]", async (t) => {
   const { systems } = await compareAsJson(
     t,
-    "commits-lost-at-a-standby --rate 30/s --systems relational",
+    "commits-lost-at-a-standby --rate 30/s --systems postgres:local,postgres:on",
   );
   t.like(systems["postgres:on"], { lost: 0, acknowledgedRolledBack: 0 });
   t.deepEqual(systems["postgres:on"].setup.settings, {

@@ -19,7 +19,7 @@ test("the terminal, the file, its replay and the page show the same timeline [sl
   t.regex(timeline.join("\n"), / put .*\n.*fault \(necessary\).*\n.* get .*\n.*the check fails$/);
   const printed = timeline.map((line) => `  ${line}\n`).join("");
   t.true(out.includes(printed), out);
-  t.true((await type("replay", path)).out.includes(printed));
+  t.true((await type("replay", path, "--scenario", "./store.mjs")).out.includes(printed));
   const items = [...read("out/sweep.html").matchAll(/<li>(.*?)<\/li>/g)];
   const listed = items.map(([, item]) => item!.replaceAll("&quot;", '"')).join("\n");
   t.true(listed.includes(timeline.join("\n")), listed);

@@ -1,4 +1,5 @@
 import test from "ava";
+import myTable from "../../scenarios/catalog/general/my-table.ts";
 import { editScenario } from "../../scenarios/engine/overrides/edit-scenario.ts";
 import { parseScenario } from "../../scenarios/scenario-file/scenario-file.ts";
 import { listOldDefaults } from "./old-defaults.ts";
@@ -74,3 +75,7 @@ for (const [name, text, expected] of [
     t.deepEqual(changes, expected);
     await editScenario(scenario, changes);
   });
+
+test("the clients of my-table keep their limit of connections", (t) => {
+  t.deepEqual(listOldDefaults(myTable, { changes: {} }), { "client.timeout": "1s" });
+});

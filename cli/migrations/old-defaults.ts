@@ -163,6 +163,9 @@ function listSettings(scenario: Scenario, old: OldCase, run: OldRun): Changes {
     [name, "sdk"].every((each) => !(each in client) && !isSet(`client.${each}`));
   const isCassandra = system.name === "cassandra";
   const hadSharedLock = run.system?.startsWith("relational") && scenario.file === undefined;
+  // `my-table` deploys its table for the whole scenario, and a file for each case.
+  const isDeployed =
+    own.readsBackWrites || (!scenario.file && own.table && scenario.readsBackWrites);
   return {
     ...(isCassandra && isOpen("writeConsistency", "LOCAL_ONE") && { writeConsistency: "QUORUM" }),
     ...(isCassandra &&
@@ -175,7 +178,7 @@ function listSettings(scenario: Scenario, old: OldCase, run: OldRun): Changes {
     ...(hadSharedLock && !isSet("lockService") && { lockService: "shared" }),
     ...(isClientOpen("timeout") && { "client.timeout": own.table?.strong ? "3s" : "1s" }),
     // Only the clients of a deployed table had a limit.
-    ...(isClientOpen("maxConnections") && !own.readsBackWrites && { "client.maxConnections": "0" }),
+    ...(isClientOpen("maxConnections") && !isDeployed && { "client.maxConnections": "0" }),
     ...removeUnusedPreference(old, run),
   };
 }

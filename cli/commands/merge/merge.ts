@@ -2,6 +2,7 @@ import { existsSync, mkdirSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
 import { countText } from "../../../sim/parts/text/number-text.ts";
+import { migrateSweepDefaults } from "../../migrations/sweep-defaults.ts";
 import { migrateSweepResults } from "../../migrations/sweep-results.ts";
 import { looksLikeOutput } from "../../migrations/unrecorded-output.ts";
 import { describeSystemError, UsageError } from "../../process/usage-error.ts";
@@ -61,7 +62,7 @@ export const mergeCommand: CommandFactory = (io, done) =>
         },
       ),
     )
-    .action((files: readonly string[], flags: Flags) => {
+    .action(async (files: readonly string[], flags: Flags) => {
       const shards = files.map((name) => ({
         name,
         ...readVerbatimResults(resolve(io.directory, name), name),
@@ -74,7 +75,8 @@ export const mergeCommand: CommandFactory = (io, done) =>
           throw new UsageError(`cannot write ${flags.out}: ${describeSystemError(error)}`);
         }
       }
-      const merged = migrateSweepResults(verbatim);
+      const { head, lines } = migrateSweepResults(verbatim);
+      const merged = { head: await migrateSweepDefaults(io, head), lines };
       const study = collectStudy(merged.head, merged.lines);
       const { interrupted: _, ...uninterrupted } = merged.head;
       const plan = shards.some(({ head }) => head.interrupted) ? merged.head : uninterrupted;

@@ -27,14 +27,14 @@ export const storedCommand: CommandFactory = (io, done) =>
         { command: "npx quorate stored", output: ["1 sweep", "open store/index.html"] },
       ),
     )
-    .action((name: string | undefined) => {
+    .action(async (name: string | undefined) => {
       const folder = resolve(io.directory, name ?? "store");
       if (isSweepFolder(folder)) {
-        writeDerivedFiles(io, folder);
+        await writeDerivedFiles(io, folder);
         io.out.write(`open ${printable(displayPath(io, join(folder, "sweep.html")))}\n`);
         return done(exitCode.holds);
       }
-      const failureReasons = writeSweepPages(io, folder);
+      const failureReasons = await writeSweepPages(io, folder);
       const entries = writeStoreIndex(io, folder);
       const counts = (["run", "sweep", "comparison"] as const)
         .map((kind) => [entries.filter((entry) => entry.kind === kind).length, kind] as const)
@@ -50,11 +50,11 @@ export const storedCommand: CommandFactory = (io, done) =>
     });
 
 /** Writes the page of each sweep. Returns the reason for each failure. */
-function writeSweepPages(io: Io, folder: string): readonly string[] {
+async function writeSweepPages(io: Io, folder: string): Promise<readonly string[]> {
   const reasons: string[] = [];
   for (const each of [...walkFolders(folder)].filter(isSweepFolder)) {
     try {
-      writeDerivedFiles(io, each);
+      await writeDerivedFiles(io, each);
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
       reasons.push(error.message);

@@ -1,5 +1,6 @@
 /** Failures of the same check in the same case, which probably have one cause. */
 
+import { isDeepStrictEqual } from "node:util";
 import type { Variant } from "../../../properties/results/study-result.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { applyVariant } from "../../options/vary.ts";
@@ -121,15 +122,37 @@ function withFailure(
  * Returns the command that reproduces a run. A guided run is reproduced by repeating the search
  * that chose its faults. The file of the shrunk run also contains those faults.
  */
-export const formatReproCommand = (
-  unit: ReplayedRun,
-  { scenarios, seeds, manner: sharedOptions, guided, matrix }: SweepPlan,
-): string =>
-  matrix
-    ? formatCellReplay({ file: unit.variant!.values!.file!, seed: unit.seed }, sharedOptions)
-    : guided
-      ? formatSearchCommand(scenarios, { first: seeds.first, last: unit.seed }, sharedOptions)
-      : formatUnitReplay(unit, sharedOptions);
+export function formatReproCommand(unit: ReplayedRun, plan: SweepPlan, cellPath?: string): string {
+  const { scenario, seed, variant } = unit;
+  const { scenarios, seeds, manner, guided, matrix, rerun } = plan;
+  if (guided)
+    return formatWholeSweep(plan, (options) =>
+      formatSearchCommand(scenarios, { first: seeds.first, last: seed }, options),
+    );
+  const point = rerun?.points.find(
+    (each) =>
+      each.scenario === scenario &&
+      each.baseline === variant?.baseline &&
+      isDeepStrictEqual(each.values, { ...variant?.values }),
+  );
+  const file = cellPath ?? variant?.values.file;
+  const command = matrix
+    ? formatCellReplay({ file: file!, seed }, manner, "", point?.options.changes)
+    : formatUnitReplay(point ? { scenario, seed } : unit, point?.options ?? manner);
+  return point ? command : command + formatVersionComment(plan);
+}
+
+/** Returns a command that repeats all runs of a sweep. */
+export function formatWholeSweep(
+  plan: SweepPlan,
+  format: (options: SweepPlan["manner"]) => string,
+): string {
+  const shared = plan.rerun?.shared;
+  return shared ? format(shared) : format(plan.manner) + formatVersionComment(plan);
+}
+
+const formatVersionComment = ({ rerun }: SweepPlan): string =>
+  rerun ? ` # needs quorate ${rerun.version.replaceAll(/[^\w.-]/g, "")}` : "";
 
 const kindsByImportance: readonly FailureGroup["kind"][] = ["crash", "broken", "unknown"];
 

@@ -11,6 +11,7 @@ import type { Scorecard } from "../../../properties/outcome/scorecard.ts";
 import type { Study } from "../../../properties/results/study-result.ts";
 import { createMatrixLayout } from "../../../reports/summary/matrix-layout.ts";
 import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
+import { formatRunOptions } from "../../run-store/replay-command.ts";
 import { formatParsedTable } from "../../tables/stored-table.ts";
 import type { TextLayout } from "../../terminal/layout.ts";
 import { blank } from "../../terminal/terminal.ts";
@@ -20,8 +21,9 @@ export const formatCellReplay = (
   { file, seed }: Pick<MatrixCell, "file" | "seed">,
   { maxEvents }: SweepPlan["manner"],
   folder = "",
+  changes: SweepPlan["manner"]["changes"] = {},
 ): string =>
-  `npx quorate run ${shellQuote(join(folder, file))} --seed ${seed}${maxEvents ? ` --max-events ${maxEvents}` : ""}`;
+  `npx quorate run ${shellQuote(join(folder, file))} --seed ${seed} ${formatRunOptions({ changes, ...(maxEvents && { maxEvents }) })}`.trimEnd();
 
 /** The room for the names of the faults, and for each short or full cell. */
 const widths = { name: 29, brief: 24, full: 48 };

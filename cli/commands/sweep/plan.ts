@@ -51,6 +51,21 @@ export interface SweepPlan {
   readonly compared?: string;
   /** Set in stored results if a signal ended the search early. */
   readonly interrupted?: true;
+  /** Set when results with other defaults are read, and never stored. */
+  readonly rerun?: RerunOptions;
+}
+
+/** The options that give today's commands the meaning that a stored sweep had. */
+interface RerunOptions {
+  /** For single runs. A point is absent if its scenario could not be read. */
+  readonly points: readonly (Variant & {
+    readonly scenario: string;
+    readonly options: SweepPlan["manner"];
+  })[];
+  /** For the whole sweep, if all of its points need the same. */
+  readonly shared?: SweepPlan["manner"] | undefined;
+  /** The version to use for a command that has no such options. */
+  readonly version: string;
 }
 
 export interface Shard {

@@ -16,10 +16,13 @@ import {
   text,
 } from "../../files/file-schemas.ts";
 import { readTextChunks } from "../../files/text-file.ts";
+import { migrateSweepDefaults } from "../../migrations/sweep-defaults.ts";
 import { migrateSweepHeader, migrateSweepResults } from "../../migrations/sweep-results.ts";
 import { describeSystemError, UsageError } from "../../process/usage-error.ts";
 import { readVersionFields } from "../../process/version.ts";
 import { runOptionSchemas } from "../../run-store/run-file.ts";
+import { displayPath } from "../../run-store/store.ts";
+import type { Io } from "../../terminal/io.ts";
 import { comparePoints, type SweepPlan } from "./plan.ts";
 import { parseLine, type SeedLine, uncheckedSchema } from "./seed-line.ts";
 
@@ -82,6 +85,12 @@ export function compare<T extends string | number>(one: T, other: T): number {
 export const readResults = (path: string, name: string): SweepResults =>
   migrateSweepResults(readVerbatimResults(path, name));
 
+/** Like `readResults`, for a reader that prints the commands to rerun the sweep. */
+export async function readRerunnableResults(io: Io, path: string): Promise<SweepResults> {
+  const { head, lines } = readResults(path, displayPath(io, path));
+  return { head: await migrateSweepDefaults(io, head), lines };
+}
+
 /** Like `readResults`, for copying: the names stay those of the version in the header. */
 export function readVerbatimResults(path: string, name: string): SweepResults {
   const texts = readLines(path, name);
@@ -139,5 +148,6 @@ function parseVerbatimHeader(headerLine: string, name: string): ResultsHeader {
     throw new UsageError(`${name} is not a sweep results file: expected a results.jsonl`);
   }
   parseWithSchema(headerSchema, head, `${name}, line 1,`);
-  return head as unknown as ResultsHeader;
+  const { rerun: _, ...stored } = head;
+  return stored as unknown as ResultsHeader;
 }

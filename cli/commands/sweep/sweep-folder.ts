@@ -38,7 +38,7 @@ import { hashProgram, hashScenarioInputs } from "./program-hash.ts";
 import {
   createResultsHeader,
   formatResults,
-  readResults,
+  readRerunnableResults,
   type SweepResults,
 } from "./results-file.ts";
 import type { Summary } from "./summary.ts";
@@ -193,9 +193,8 @@ export const isSweepFolder = (path: string): boolean => existsSync(join(path, fi
  *
  * @throws UsageError if the results are invalid, or if the user wrote the page or a cell
  */
-export function writeDerivedFiles(io: Io, path: string): void {
-  const file = join(path, fileNames.results);
-  const results = readResults(file, displayPath(io, file));
+export async function writeDerivedFiles(io: Io, path: string): Promise<void> {
+  const results = await readRerunnableResults(io, join(path, fileNames.results));
   const study = collectStudy(results.head, results.lines);
   const files = createDerivedFiles(io, path, results, study, readdirSync(path));
   const replaces = (each: string) => each === join(path, fileNames.runs);

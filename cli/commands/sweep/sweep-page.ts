@@ -23,10 +23,11 @@ import type { ScenarioFile } from "../shrink/scenario-file.ts";
 import {
   type FailureGroup,
   formatReproCommand,
+  formatWholeSweep,
   groupId,
   listRunFailures,
 } from "./failure-groups.ts";
-import { createCellFiles, formatCellReplay } from "./matrix-output.ts";
+import { createCellFiles } from "./matrix-output.ts";
 import { listPlanVariants } from "./plan.ts";
 import { type SweepResults, sortInPlanOrder } from "./results-file.ts";
 import type { SeedLine } from "./seed-line.ts";
@@ -92,11 +93,11 @@ function renderPage(
       summary.matrix,
       head.matrix!,
       `${head.scenarios.join()}, ${formatSeedRange(head.seeds)}`,
-      (cell) =>
-        formatCellReplay(
-          embedded ? { ...cell, file: basename(cell.file) } : cell,
-          head.manner,
-          context.place,
+      ({ file, seed }) =>
+        formatReproCommand(
+          { scenario: head.scenarios[0]!, seed, variant: { values: { file } } },
+          head,
+          join(context.place ?? "", embedded ? basename(file) : file),
         ),
       embedded,
     );
@@ -104,7 +105,7 @@ function renderPage(
   const groupIndexes = new Map(groups.map((each, index) => [groupId(each.scenario, each), index]));
   const view: SweepView = {
     version: `${head.tool} ${head.version}`,
-    command: formatSweepCommand(head),
+    command: formatWholeSweep(head, (manner) => formatSweepCommand({ ...head, manner })),
     question: head.question,
     seeds: head.seeds,
     ...(embedded && { isAlone: true }),

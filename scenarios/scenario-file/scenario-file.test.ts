@@ -122,15 +122,22 @@ test("a node count that only some systems follow is reported", async (t) => {
   ]);
 });
 
-test("an assumed setting that can decide an expectation is named", async (t) => {
-  const listNotes = async (more: string) => {
-    const notes: string[] = [];
-    await parseScenario(`systems: cassandra\n${more}`, { onNote: (note) => notes.push(note) });
-    return notes.join();
-  };
-  t.regex(await listNotes("expect: {holds: linearizable}"), /assumes clockError=1ms/);
-  t.is(await listNotes("expect: {holds: linearizable}\nsettings: {clockError: 1ms}"), "");
-  t.is(await listNotes(""), "");
+test("the assumed clock error is named by a failure, and not by a note on the file [slow]", async (t) => {
+  const file = (clockError: string) => `systems: cassandra:QUORUM
+topology: { zones: { a: { nodes: 3, clients: 6 } } }
+workload: { rate: 1000, keys: 1 }
+duration: 100ms
+expect: { holds: [linearizable, no-stale-reads] }
+settings: { ${clockError} }`;
+  await parseScenario(file(""), { onNote: (note) => t.fail(note) });
+  const listFailures = async (text: string) =>
+    (await run(text)).cases[0]!.properties.filter(({ verdict }) => verdict === "broken");
+  const [order, freshness] = await listFailures(file(""));
+  t.regex(order!.notGuaranteed!, /the assumed clockError=1ms/);
+  t.regex(freshness!.notGuaranteed!, /clock error/);
+  const { verdict, cases } = await run(file("clockError: 0s"));
+  t.is(verdict, "holds");
+  t.notRegex(JSON.stringify(cases[0]!.properties), /assumed clockError/);
 });
 
 const farApart = `topology: {dataCenters: {east: 3, west: 3}, roundTrip: 100ms}
@@ -169,7 +176,7 @@ test("bounds use the units that the file gives", async (t) => {
 
 test("without expect, the run checks guarantees and says that a cut-off outage is a lower bound [slow]", async (t) => {
   const { sentence, cases } = await run(
-    "systems: dynamodb\nduration: 3s\nfaults: [{at: 2s, crash: leader}]",
+    "systems: dynamodb\nworkload: {reads: strong}\nduration: 3s\nfaults: [{at: 2s, crash: leader}]",
   );
   t.regex(sentence, /^dynamodb served [\d.]+ % of requests: no acknowledged writes lost/);
   t.regex(describeCaseOutcome(cases[0]!).label, /^Writes unavailable for at least \d/);

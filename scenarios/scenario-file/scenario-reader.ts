@@ -36,12 +36,7 @@ import { readEnding, readRandomFaults } from "./run-options.ts";
 import { seedSchema } from "./schema/schema.ts";
 import { readSeeds } from "./seeds.ts";
 import type { FileColumn } from "./system-case.ts";
-import {
-  createCase,
-  describeAssumption,
-  describeFittedDefault,
-  describeMissingUnits,
-} from "./system-case.ts";
+import { createCase, describeFittedDefault, describeMissingUnits } from "./system-case.ts";
 import { toTenant, withoutClients } from "./tenants.ts";
 import {
   guardUnmodeledKeys,
@@ -207,7 +202,6 @@ function readCase(opened: OpenedCase, modules: SystemModules): ParsedCase {
   const keys = reportUnusedKeys(systems, setup, layoutSettings);
   const notes = [
     ...keys.notes,
-    ...systems.flatMap((each, index) => describeAssumption(each, cases[index]!)),
     ...systems.flatMap(describeFittedDefault),
     ...systems.flatMap(describeMissingUnits),
     ...describeMissingLag(setup),

@@ -1,7 +1,7 @@
 /** Builds the case that runs one system of a scenario file. */
 
 import type { SystemUnderTest } from "../../properties/contracts/system-checks.ts";
-import { getSettingValues, getSystemDriver } from "../../properties/contracts/system-checks.ts";
+import { getSystemDriver } from "../../properties/contracts/system-checks.ts";
 import type { DrawnWorkload } from "../../sim/client/workload/workload.ts";
 import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
 import { listNativeNames } from "../../sim/parts/settings/setting.ts";
@@ -11,7 +11,6 @@ import type { Case } from "../engine/scenario.ts";
 import { assignClients } from "../engine/table-topology.ts";
 import type { TableDeployment } from "../systems/dynamodb/table-deployment.ts";
 import { adaptWorkload, findIgnoringCase } from "../systems/registry/consistency-level.ts";
-import { getComparisonProfile } from "../systems/registry/databases.ts";
 import type { ConfiguredSystem } from "./deployment/configure-system.ts";
 import { bindExpectations } from "./expect/case-expectations.ts";
 import type { FileExpectation } from "./expect/metric-bounds.ts";
@@ -66,22 +65,6 @@ export function createCase(
   };
 }
 
-/** Names an assumed setting that can decide the verdict of a check that the file lists. */
-export function describeAssumption(
-  { file, system, assignments }: ConfiguredSystem,
-  { expect }: Case,
-): readonly FileNote[] {
-  const { assumption } = getComparisonProfile(system);
-  const hasOrderCheck = expect.some(({ property }) => orderChecks.includes(property.name));
-  if (assumption === undefined || !hasOrderCheck) return [];
-  const { setting, control } = assumption;
-  if (assignments.some((each) => each.setting === setting)) return [];
-  const assumed = `${setting}=${getSettingValues(system)[setting]}`;
-  const describe = (names: readonly string[]) =>
-    `${joinWithAnd(names)} ${names.length > 1 ? "assume" : "assumes"} ${assumed}, which can decide the verdict: set your own value, or ${control} for a control run`;
-  return [{ position: file.entry.describe(""), isAtSystem: true, system: file.heading, describe }];
-}
-
 export function describeFittedDefault({ file, fitted }: ConfiguredSystem): readonly FileNote[] {
   if (fitted === undefined) return [];
   const describe = (names: readonly string[]) =>
@@ -99,8 +82,6 @@ export const describeMissingUnits = ({ system, assignments }: ConfiguredSystem):
     const describe = () => `${name}: ${value} has no unit, and is read as ${setting.value}`;
     return { position: entry.describe(""), describe };
   });
-
-const orderChecks = ["linearizable", "acknowledged-writes-survive", "no-stale-reads"];
 
 /** A scenario file's column. `forOthers` configures the databases that the file does not list. */
 export type FileColumn = NonNullable<Case["column"]> & {

@@ -47,7 +47,7 @@ import { recordReplicaLag } from "./replica-lag.ts";
 import { listRestartWarnings } from "./restart-warning.ts";
 import { computeQuorum } from "./rules/quorums.ts";
 import { listSettledStates, recordSettledRows } from "./settled-rows.ts";
-import { findStalenessCause } from "./staleness-cause.ts";
+import { explainWeakRead, findStalenessCause } from "./staleness-cause.ts";
 import { cassandraTiming } from "./timing.ts";
 import { getTracker } from "./tracking/cluster-tracker.ts";
 
@@ -227,6 +227,7 @@ export const cassandraChecks: SystemChecks = withEstimatedDeadlines({
     return computeQuorum(level, factors, 0).total;
   },
   listReadWarnings: listRestartWarnings,
+  explainWeakRead,
   explainStaleReads: findStalenessCause,
   // A table with a counter column cannot have an index.
   listIndexes: ({ workloads }) => listQueriedIndexes(workloads, false),

@@ -3,6 +3,8 @@
 import { isWrite } from "../../../sim/client/history.ts";
 import { joinAlternatives } from "../../../sim/parts/text/alternatives.ts";
 import type { RunConditions } from "../../contracts/guarantee.ts";
+import { explainWeakLevel } from "../../contracts/read-checks.ts";
+import { resolveReadLevel } from "../../contracts/setup-checks.ts";
 import {
   describeTimestampOrder,
   explainResurrection,
@@ -26,4 +28,13 @@ export function findStalenessCause(run: RunConditions): string {
     ]) ||
     describeTimestampOrder(run)
   );
+}
+
+/** A quorum looks strong, so the reason names what can make its reads stale without a fault. */
+export function explainWeakRead(level: string, settings: RunConditions["settings"]): string {
+  const reason = explainWeakLevel(level, settings);
+  const isQuorum = /QUORUM$|^ALL$/.test(resolveReadLevel(level, settings));
+  return isQuorum && settings.clockError !== "0s"
+    ? `${reason}, for example through the assumed clockError=${settings.clockError}`
+    : reason;
 }

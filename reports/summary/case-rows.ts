@@ -32,7 +32,7 @@ import { countOf, countText, lengthText } from "../../sim/parts/text/number-text
 import { type Field, type LabeledLine, labelFirst } from "./layout.ts";
 
 /** These findings qualify the whole result, so they become notes. */
-const noteRows = ["timeout", "assumed", "clients"];
+const noteRows = ["assumed", "clients"];
 
 /** @param isVerbose adds the kinds of errors and the replacement of replicas */
 export function listCaseRows(

@@ -25,7 +25,7 @@ export const requestPathSettings = {
     default: ms(900),
     meaning:
       "Time after which a request router returns an error for a request that it could not route.",
-    source: "assumption: just below the client timeout of 1 s",
+    source: "assumption: just below the deadline of 1 s that availability uses",
   }),
   eventualReadsAtLeader: share({
     default: 1 / 3,

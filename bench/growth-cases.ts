@@ -65,7 +65,7 @@ export const growthCases: Readonly<Record<string, GrowthCase>> = {
     }),
   },
   "a hot row without standbys": {
-    systems: ["postgres:on", "mysql", "mongodb:majority"],
+    systems: ["postgres:on", "mysql:on", "mongodb:majority"],
     isInCheck: true,
     describe: (size) => ({ workload: { rate: 12 * size, keys: 1 }, ...crashStandbys(10) }),
   },
@@ -94,7 +94,12 @@ export const growthCases: Readonly<Record<string, GrowthCase>> = {
     }),
   },
   "a ten-minute network partition": {
-    systems: ["cassandra", "mongodb", "postgres", "dynamodb"],
+    systems: [
+      "cassandra:QUORUM",
+      "mongodb:majority+linearizable",
+      "postgres:on",
+      "dynamodb:strong",
+    ],
     describe: (size) => ({ workload: { rate: 5 }, ...isolateZone(60 * size) }),
   },
   "an outage of one of five Regions": {

@@ -46,7 +46,13 @@ function inspect({ cases: [recording] }: RunRecording, caseCount = 1) {
   return { ...recording!, requests, explain, select };
 }
 
-for (const system of ["dynamodb", "dynamo", "cassandra", "mongodb", "postgres"]) {
+for (const system of [
+  "dynamodb",
+  "dynamo",
+  "{ system: cassandra, consistency: { writes: QUORUM } }",
+  "mongodb",
+  "postgres:on",
+]) {
   test(`${system}: every request has a path whose times match the history and the trace [slow]`, async (t) => {
     const { scenario, run } = await record(system, isolate("a"));
     const { requests, operations, result, select } = inspect(run);

@@ -78,10 +78,10 @@ workload: { rate: 40/s, keys: 20, index: by-state, attributes: { state: 3 }, req
   "a global table": `systems: [dynamodb]
 table: { regions: [us-east-1, eu-west-1] }
 workload: { rate: 20/s, keys: 8 }`,
-  "rings and shards": `systems: [dynamo, cassandra, { system: mongodb, settings: { shards: 2 } }]
+  "rings and shards": `systems: [dynamo, cassandra:QUORUM, { system: mongodb:majority+linearizable, settings: { shards: 2 } }]
 topology: { zones: { a: 2, b: 2, c: 2 } }
 workload: { rate: 20/s, keys: 20, items: 20 }`,
-  "scans of shards": `systems: [{ system: mongodb, settings: { shards: 2 } }]
+  "scans of shards": `systems: [{ system: mongodb:majority+linearizable, settings: { shards: 2 } }]
 topology: { zones: { a: 2, b: 2, c: 2 } }
 workload: { rate: 20/s, keys: 20, items: 20, requests: { put: 1, scan: 1 } }`,
 })) {

@@ -23,7 +23,7 @@ function check(keys: object, settings = {}) {
   return { verdict, progress: cases[0]!.properties.find((each) => each.name === name) };
 }
 
-for (const systems of ["dynamodb", "dynamo", "cassandra", "mongodb", "postgres"]) {
+for (const systems of ["dynamodb", "dynamo", "cassandra:QUORUM", "mongodb", "postgres:on"]) {
   test(`${systems} makes progress while one node is down [check]`, (t) => {
     const workload = { rate: "1/s", requests: "put" };
     t.like(check({ systems, workload, duration: "190s" }).progress, { verdict: "holds" });

@@ -80,7 +80,7 @@ duration: 5s`;
 });
 
 test("a crash just after a disk has lied excuses the lost writes", async (t) => {
-  const result = await run(`systems: [postgres]
+  const result = await run(`systems: [postgres:on]
 workload: { rate: 10/s, writes: 100%, keys: 300 }
 faults:
   - { at: 1s, lost-unsynced-writes: [storage-a, storage-b, storage-c], confirmedToo: true, for: 2s }

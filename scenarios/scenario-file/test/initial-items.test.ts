@@ -62,7 +62,11 @@ test("a table's default items are in its index", async (t) => {
 for (const [systems, requests, check] of [
   [withConditions, "get, add-one", "no-lost-updates"],
   ["mongodb, postgres, mysql", "transact-get, transact-add-one", "transactions-serializable"],
-  ["dynamodb-partition, mongodb, postgres", "get, scan, put-if-unchanged, delete", "linearizable"],
+  [
+    "dynamodb-partition:strong, mongodb:majority+linearizable, postgres:on",
+    "get, scan, put-if-unchanged, delete",
+    "linearizable",
+  ],
 ] as const) {
   test(`${check} knows the initial items`, async (t) => {
     const rest = `duration: 8s\nexpect: { holds: ${check} }`;

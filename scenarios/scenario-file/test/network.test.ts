@@ -79,7 +79,8 @@ duration: 1s`);
 });
 
 test("a client gets its first response after a power loss [slow]", async (t) => {
-  const runs = await runEachSystem(`systems: [postgresql:local, mysql, mongodb, cassandra, dynamo]
+  const runs =
+    await runEachSystem(`systems: [postgresql:local, mysql:on, mongodb, cassandra:QUORUM, dynamo]
 workload: { rate: [30/s:2s, 0/s:38s, 30/s] }
 duration: 42s
 faults: [{ at: 3s, outage: c, for: 2s }]`);

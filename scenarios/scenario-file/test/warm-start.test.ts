@@ -6,7 +6,10 @@ const findMaxLatency = (attempts: readonly Operation[]): number =>
   Math.max(...attempts.map(({ invoked, completed }) => completed! - invoked));
 
 for (const [systems, keys] of [
-  ["postgres, mysql, mongodb, cassandra, dynamo", "topology: { regions: [east, west, north] }"],
+  [
+    "postgres:on, mysql:on, mongodb, cassandra:QUORUM, dynamo",
+    "topology: { regions: [east, west, north] }",
+  ],
   ["dynamodb, dynamodb-partition", "topology: { roundTrip: 40ms }"],
   ["dynamodb", "table: { regions: [east, west, north], consistency: strong, wcu: 200 }"],
   [
@@ -15,7 +18,7 @@ for (const [systems, keys] of [
   ],
   ["mongodb", "topology: { regions: { a: { arbiter: true }, b: 2, c: { priority: 2 } } }"],
   ["postgres:on", "settings: { synchronous_mode: true }\ntopology: { regions: [a, b], leader: b }"],
-  ["postgres, mongodb", "faults: [{ at: 0s, slow-link: 20ms, for: 3s }]"],
+  ["postgres:on, mongodb", "faults: [{ at: 0s, slow-link: 20ms, for: 3s }]"],
 ]) {
   test(`no request fails or waits for startup on ${systems} with ${keys} [check]`, async (t) => {
     const workload = "workload: { rate: 100/s, keys: 1M, items: 0, reads: strong }\nduration: 3s";

@@ -105,7 +105,7 @@ test("a paused primary does not retake the lock after a successor has lost it to
 
 test("connection resets do not multiply a candidate's requests for votes [slow]", async (t) => {
   const scenario = await parseScenario(`
-    systems: postgres
+    systems: postgres:on
     topology: { zones: { a: 2, b: 2, c: 1 } }
     workload: { rate: 2 }
     faults:

@@ -93,9 +93,7 @@ test("limits on 200 known outages rarely pass T/2, fail 2T or are unknown [slow]
     const all = Object.values(deployments)[seed % 5]!;
     const [systems, keys, fault] = all[Math.floor(seed / 5) % all.length]!;
     const faults = [{ at: `${at}s`, ...fault, for: length && `${length}s` }];
-    // Without a timeout, hanging requests fill the connection pool, so the outage depends on the rate.
-    const own = systems === "dynamodb" ? { timeout: "1s", ...client } : client;
-    const file = { systems, ...keys, client: own, faults, duration: `${duration}s` };
+    const file = { systems, ...keys, client, faults, duration: `${duration}s` };
     const truth = await measureTruth(file, seed);
     const limits = [0.5, 2].map((factor) => ({ max: `${Math.round(factor * truth.length)}ms` }));
     const workload = { rate: `${rate}/s`, writes, keys: "uniform:1000" };

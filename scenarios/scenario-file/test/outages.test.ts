@@ -121,7 +121,6 @@ test("throttling does not join the outages of two network partitions [slow]", as
   const { text, minorityOutage } = await run(
     "systems: [dynamodb]",
     "table: { wcu: 5 }",
-    "client: { timeout: 1s }",
     "workload: { rate: 15/s, keys: 50, requests: transact-put, itemBytes: 3KB }",
     "faults: [{ at: 4s, isolate: c, for: 2s }, { at: 20s, isolate: c, for: 2s }]",
     "duration: 30s",

@@ -1,7 +1,7 @@
 /**
- * What load balancers and routers do with a forwarded request when its connection ends. AWS has not
- * published this, so the model follows HTTP proxies: a request goes to another server only if it
- * cannot have changed anything.
+ * What load balancers and routers do with a forwarded request when it times out or its connection
+ * ends. AWS has not published this, so the model follows HTTP proxies: a request goes to another
+ * server only if it cannot have changed anything.
  */
 
 import type { DisconnectReason } from "../../../kernel/role.ts";
@@ -30,3 +30,10 @@ export const createDisconnectError = (request: RequestId, reason: DisconnectReas
   reason === "refused"
     ? { kind: "rejected", request, reason: "unavailable" }
     : { kind: "failed", request, reason: "internal-error" };
+
+/** The error for a request that got no response in time, and may have taken effect. */
+export const createTimeoutError = (request: RequestId): Response => ({
+  kind: "failed",
+  request,
+  reason: "no-answer",
+});

@@ -70,7 +70,24 @@ test("a router that misses one request but responds to others is not skipped", (
   routerOf(one, 2, ms(10));
   one.deliver("router-a-1", done(2), ms(12));
   t.deepEqual(marks(one.fire("sweep", ms(1_200))), []);
-  t.is(one.state.pending.size, 0, "the client has given up by then");
+});
+
+test("a request that times out fails with an unknown outcome", (t) => {
+  const one = balancer();
+  routerOf(one, 1);
+  t.deepEqual(sent(one.fire("sweep", ms(1_200)), "failed"), [
+    { to: "client", message: { kind: "failed", request: 1, reason: "no-answer" } },
+  ]);
+  t.is(one.state.pending.size, 0);
+});
+
+test("a balancer that reaches no router stays silent, and checks them without traffic", (t) => {
+  const one = balancer([]);
+  routerOf(one, 1);
+  t.deepEqual(sent(one.fire("sweep", ms(1_200)), "failed"), []);
+  t.is(sent(one.fire("sweep", ms(6_200)), "health-check")[0]?.to, far[0]);
+  one.deliver(far[0]!, { kind: "healthy" }, ms(6_201));
+  t.is(sent(one.fire("sweep", ms(6_500)), "failed").length, 1);
 });
 
 test("other zones' routers are used if none in the zone is available, and a response makes a router available again", (t) => {

@@ -4,7 +4,8 @@
  *
  * A router whose connection ends, or that has sent nothing during a request's entire timeout, is
  * skipped until it passes a health check. If no router in the zone is available, routers in other
- * zones are used. After silence, the balancer relies on the client's timeout and retries.
+ * zones are used. A request that times out fails, because the client may have no timeout of its own.
+ * A load balancer that is cut off from all routers delays these errors, so that its clients leave it.
  */
 
 import type { Address, Disconnect, Effects, Role } from "../../../kernel/role.ts";
@@ -13,7 +14,12 @@ import type { RequestId, Response } from "../../../parts/requests/operation.ts";
 import type { Config } from "../config.ts";
 import { describe } from "../describe.ts";
 import type { DynamoMessage } from "../messages.ts";
-import { createDisconnectError, type ForwardableRequest, mayResend } from "./disconnects.ts";
+import {
+  createDisconnectError,
+  createTimeoutError,
+  type ForwardableRequest,
+  mayResend,
+} from "./disconnects.ts";
 import { isDuplicateWrite, type RecentWrites } from "./duplicate-writes.ts";
 import { computeMessageBytes, isBatch, isRequest, isResponse, isTransaction } from "./requests.ts";
 
@@ -136,10 +142,12 @@ function onHealthCheck(
   at: LocalTime,
   effects: BalancerEffects,
 ): void {
-  const { near, far } = state.setup;
   checkSkippedRouters(state, at, effects);
-  if (state.skippedUntil.size < near.length + far.length) effects.send(client, { kind: "healthy" });
+  if (!isCutOff(state)) effects.send(client, { kind: "healthy" });
 }
+
+const isCutOff = ({ skippedUntil, setup }: BalancerState): boolean =>
+  skippedUntil.size >= setup.near.length + setup.far.length;
 
 function restoreRouter(state: BalancerState, router: Address, at: LocalTime): void {
   state.lastResponseAt.set(router, at);
@@ -157,14 +165,13 @@ function onDisconnect(
   effects.mark("router-disconnected");
   state.skippedUntil.set(peer, after(at, config.routerEjectionTime));
   const hasAlternative = listAvailable(state, routers).length > 0;
-  // A load balancer that is cut off from all routers stays silent, so that its clients leave it.
-  const isCutOff = !hasAlternative && reason === "timeout";
+  if (!hasAlternative && reason === "timeout") return;
   for (const [id, { client, router, request }] of [...state.pending]) {
     if (router !== peer) continue;
     state.pending.delete(id);
     if (hasAlternative && mayResend(request, reason))
       onRequest(state, client, request, at, effects);
-    else if (!isCutOff) effects.send(client, createDisconnectError(id, reason));
+    else effects.send(client, createDisconnectError(id, reason));
   }
 }
 
@@ -182,13 +189,21 @@ function onResponse(
   effects.send(forwarded.client, response, computeMessageBytes(response));
 }
 
-/** Drops timed-out requests and skips the routers that were silent for the whole timeout. */
 function sweepTimeouts(state: BalancerState, at: LocalTime, effects: BalancerEffects): void {
   state.sweeping = false;
+  // Clients whose connections are all waiting send no traffic that would trigger the health checks.
+  if (isCutOff(state)) checkSkippedRouters(state, at, effects);
+  else failTimedOutRequests(state, at, effects);
+  if (state.pending.size > 0) scheduleSweep(state, effects);
+}
+
+/** Also skips the routers that were silent for the whole timeout. */
+function failTimedOutRequests(state: BalancerState, at: LocalTime, effects: BalancerEffects): void {
   const { routerHealthTimeout, routerEjectionTime } = state.setup.config;
-  for (const [request, { router, sent }] of [...state.pending]) {
-    if (at < after(sent, routerHealthTimeout)) continue;
-    state.pending.delete(request);
+  const timedOut = [...state.pending].filter(
+    ([, { sent }]) => at >= after(sent, routerHealthTimeout),
+  );
+  for (const [, { router, sent }] of timedOut) {
     const lastHeardAt = state.lastResponseAt.get(router);
     const hasRespondedSince = lastHeardAt !== undefined && lastHeardAt >= sent;
     const isAlreadySkipped = (state.skippedUntil.get(router) ?? at) > at;
@@ -196,7 +211,11 @@ function sweepTimeouts(state: BalancerState, at: LocalTime, effects: BalancerEff
     effects.mark("router-silent");
     state.skippedUntil.set(router, after(at, routerEjectionTime));
   }
-  if (state.pending.size > 0) scheduleSweep(state, effects);
+  if (isCutOff(state)) return;
+  for (const [request, { client }] of timedOut) {
+    state.pending.delete(request);
+    effects.send(client, createTimeoutError(request));
+  }
 }
 
 function scheduleSweep(state: BalancerState, effects: BalancerEffects): void {

@@ -10,10 +10,9 @@
 
 import type { Disconnect } from "../../../kernel/role.ts";
 import { after, between, type LocalTime } from "../../../kernel/time.ts";
-import type { Response } from "../../../parts/requests/operation.ts";
 import { skipSilentLocalReplica } from "../global-tables/local-replica-routing.ts";
 import { getHostAddress } from "../tables.ts";
-import { createDisconnectError, mayResend } from "./disconnects.ts";
+import { createDisconnectError, createTimeoutError, mayResend } from "./disconnects.ts";
 import { getLeaderHint, isSilent, nextMember, setLeaderHint } from "./leader-hints.ts";
 import { forward, holdForRetry, scheduleTimeoutSweep } from "./replica-forwarder.ts";
 import { completeRequest, rejectRequest } from "./request-completion.ts";
@@ -85,8 +84,7 @@ function onReplicaTimeout(
   if (isRead(request) && !tooLate) {
     return forward(state, pending, route, nextMember(route, target), at, effects);
   }
-  const failed: Response = { kind: "failed", request: request.request, reason: "no-answer" };
-  completeRequest(state, pending, failed, effects);
+  completeRequest(state, pending, createTimeoutError(request.request), effects);
 }
 
 /** Requests go to a storage node and responses come from its replicas, so `peer` can be either. */

@@ -14,7 +14,7 @@ export const requestPathSettings = {
     min: us(100),
     meaning:
       "How long a request router waits for a replica before it considers it down and tries another.",
-    source: "assumption: far above the slowest normal response, and below the client timeout",
+    source: "assumption: far above the slowest normal response, and below `routerDeadline`",
   }),
   routerRetryDelay: duration({
     default: ms(20),
@@ -97,7 +97,7 @@ export const requestPathSettings = {
   routerHealthTimeout: duration({
     default: ms(1_200),
     meaning:
-      "Time without any response after which a load balancer considers a request router down.",
+      "Time after which a load balancer fails a request, or a router a transaction. A server that sent no response in that time is considered down.",
     source:
       "assumption: longer than `routerDeadline`, by which time a router has responded to every request",
   }),

@@ -53,7 +53,9 @@ test("a duplicate of a pending transaction does not reach a coordinator", (t) =>
 test("another zone's coordinator is used while one is unresponsive, and the first is tried again later", (t) => {
   const one = router([near, far]);
   one.deliver("client", reading(1));
-  t.deepEqual(marks(one.fire("transactions", ms(1_200))), ["coordinator-silent"]);
+  const swept = one.fire("transactions", ms(1_200));
+  t.deepEqual(marks(swept), ["coordinator-silent"]);
+  t.is(sent(swept, "failed")[0]?.to, "client" as Address);
   const reached = (request: number, at: number) =>
     sent(one.deliver("client", reading(request), at), "transact-get")[0]?.to;
   t.is(reached(2, ms(1_300)), far);

@@ -8,7 +8,7 @@ import type { Address, Disconnect } from "../../../kernel/role.ts";
 import { after, type Duration, type LocalTime } from "../../../kernel/time.ts";
 import type { RequestId, Response } from "../../../parts/requests/operation.ts";
 import type { AnyTransaction } from "../messages/internal-requests.ts";
-import { createDisconnectError, mayResend } from "./disconnects.ts";
+import { createDisconnectError, createTimeoutError, mayResend } from "./disconnects.ts";
 import { computeMessageBytes } from "./requests.ts";
 import {
   type ForwardedTransaction,
@@ -92,12 +92,13 @@ export function onTransactionResponse(
   effects.send(forwarded.client, response, computeMessageBytes(response));
 }
 
-/** Drops timed-out transactions and avoids their coordinators for a while. */
+/** Fails timed-out transactions and avoids their coordinators for a while. */
 export function sweepTransactions(state: RouterState, at: LocalTime, effects: RouterEffects): void {
   const { routerHealthTimeout } = state.setup.config;
-  for (const [request, { coordinator, sent }] of [...getForwardedTransactions(state)]) {
+  for (const [request, { client, coordinator, sent }] of [...getForwardedTransactions(state)]) {
     if (at < after(sent, routerHealthTimeout)) continue;
     getForwardedTransactions(state).delete(request);
+    effects.send(client, createTimeoutError(request));
     effects.mark("coordinator-silent");
     avoidCoordinator(state, coordinator, at);
   }

@@ -85,9 +85,10 @@ test("Cassandra may lose only a write that follows another within the clock skew
     };
     return [...historyOracles["no-faults"]!(run as CaseRun)].length;
   };
-  t.is(check(15e3), 0);
-  t.is(check(25e3), 1);
-  t.is(check(15e3, { clockError: "0ms" }), 1);
+  t.is(check(2.5e3), 0);
+  t.is(check(3.5e3), 1);
+  t.is(check(15e3, { clockError: "10ms" }), 0);
+  t.is(check(2.5e3, { clockError: "0ms" }), 1);
 });
 
 test("only enough earlier writers of the same row excuse a relational write's timeout", (t) => {

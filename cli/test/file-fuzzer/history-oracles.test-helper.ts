@@ -282,7 +282,7 @@ function isLossByDesign(kind: string, count: number, { file, system, attempts }:
     // Without streaming, the new replicas of a range never get its data.
     if (file.faults?.some(({ streaming }: FileData) => streaming === false)) return true;
     // Timestamps decide, and two clocks differ by at most twice the error of each.
-    const skew = 2e3 * Number.parseFloat(file.settings?.clockError ?? "10ms");
+    const skew = 2e3 * Number.parseFloat(file.settings?.clockError ?? "1ms");
     return /missing|undone-deletes/.test(kind) && count <= countDiscardableWrites(attempts, skew);
   }
   // The last writer wins between the Regions of an eventually consistent global table.

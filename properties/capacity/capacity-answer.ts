@@ -305,6 +305,10 @@ function describeMainLimit(
 export const isThrottled = (plan: PlanThrottling, maxShare: number): boolean =>
   plan.throttledRequests >= minThrottledCount && plan.throttledShare > maxShare;
 
+/** Returns an overload that would miss the throttling target if the load went on. */
+export const findFinalOverload = (plan: CapacityPlan, { maxThrottled = 0 }: CapacityTargets) =>
+  plan.finalOverloads?.find(({ demand, supply }) => 1 - supply / demand > maxThrottled);
+
 /**
  * Lists the input that the plan leaves out, and that could make it miss a target which it meets.
  *
@@ -321,9 +325,7 @@ export function listUnmodeled(
     ((isServed && isThrottled(complete, targets.maxThrottled ?? 0)) ||
       (exceedsMaxCost(complete, targets) && !exceedsMaxCost(plan, targets)) ||
       (complete.consumerFallsBehind && plan.stream?.fallsBehindAt === undefined));
-  const hidden = plan.hiddenOverloads?.find(
-    ({ demand, supply }) => isServed && 1 - supply / demand > (targets.maxThrottled ?? 0),
-  );
+  const hidden = isServed && findFinalOverload(plan, targets);
   return [
     ...unmodeled,
     ...(linesMatter ? [describeSkippedCount(complete.lines)] : []),

@@ -65,8 +65,8 @@ export interface CapacityPlan {
   readonly caveats: readonly string[];
   /** The parts of the input that the plan leaves out. They make a Yes an unknown answer. */
   readonly unmodeled?: readonly string[];
-  /** The overloads at the end of a load that may go on, which have throttled nothing yet. */
-  readonly hiddenOverloads?: readonly Overload[];
+  /** The overloads at the end of a load that may go on. */
+  readonly finalOverloads?: readonly Overload[];
   /** Present if a request log has skipped lines, unless they are in `unmodeled`. */
   readonly withSkippedLines?: SkippedLinesOutcome;
   /** Set if `unmodeled` includes a value of the table's definition, so that a No is unknown too. */

@@ -5,6 +5,7 @@
  */
 
 import {
+  findFinalOverload,
   formatPlanAnswer,
   type TestedOpposite,
 } from "../../properties/capacity/capacity-answer.ts";
@@ -72,7 +73,7 @@ export function testOppositeAssumptions(
     const throttling = isRecorded ? plan : oppositePlan;
     const { throttledShare } = throttling;
     // An overload that burst capacity only hides does not turn a No into a Yes.
-    const isHidden = !isYes && throttling.hiddenOverloads !== undefined;
+    const isHidden = !isYes && findFinalOverload(throttling, targets) !== undefined;
     const changesAnswer = !isHidden && isNo(formatPlanAnswer(throttling, targets)) === isYes;
     const changesCost =
       differs(monthlyCost, plan.monthlyCost) ||

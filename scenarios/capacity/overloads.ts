@@ -57,7 +57,7 @@ export function findOverloads(demand: CaseDemand, options: CapacityOptions): Out
 export function findHiddenOverloads(
   demand: CaseDemand,
   options: CapacityOptions,
-  { bursts = [] }: CaseFacts,
+  { bursts = [], throttling = [], requests }: CaseFacts,
 ): readonly Overload[] {
   const ending = options.workload ? "open" : findDemandEnding(demand);
   // The requests of a shrunk run are a finite job too.
@@ -78,7 +78,16 @@ export function findHiddenOverloads(
   const { plan } = planOnce(planned, options);
   if (plan instanceof Error || (!options.workload && planned.groups.some(findObstacle)))
     return observed;
-  if (ending !== "endless") return plan.hiddenOverloads ?? [];
+  // Retries, or fewer arrivals than average, can hide an overload from a run although its plan throttles.
+  const isVisible = ({ kind, unit }: Overload): boolean => {
+    const access = unit === "RCU" ? "read" : "write";
+    return (
+      throttling.some(
+        (it) => it.access === access && it.resource.kind === kind && it.limit !== "partition",
+      ) && !!requests?.failures.some((it) => it.cause === "throttled" && it.access === access)
+    );
+  };
+  if (ending !== "endless") return plan.finalOverloads?.filter((each) => !isVisible(each)) ?? [];
   const hasUnplannedReads = demand.groups.some(
     ({ workload }) => "mix" in workload && (workload.readBack || readsRanges(workload)),
   );

@@ -15,6 +15,8 @@ const rows: Record<string, Row> = {
   "a spike in a job": [{}, { rate: spike }, "holds", /^Yes/],
   "a spike with auto scaling": [{ wcu: "50..51" }, { rate: spike }, "holds", /^Yes/],
   "a spike before an endless rate": [{}, { rate: "2/s:1s,20/s:3s,2/s" }, "holds", /^Yes/],
+  "a steep ramp in a job": [{}, { rate: "2..80/s:2s" }, "holds", /^Yes/],
+  "a ramp down from an overload": [{}, { rate: "11..1/s:2s,40/s:3s" }, "broken", /^No/],
   "a spike on a GSI": [
     { wcu: 500, indexes: [{ partitionKey: "day", wcu: 50 }] },
     { rate: spike },
@@ -42,6 +44,18 @@ const rows: Record<string, Row> = {
   ],
   "a cycle that saves what it spends": [{}, { rate: "1/s:4s,16/s:1s,repeat" }, "holds", /^Yes/],
   "a ramp to an overload": [inService, { rate: "1..20/s" }, "unknown", /^Unknown/],
+  "an overloading cycle that retries serve": [
+    {},
+    { rate: "8/s:4s,28/s:1s,repeat", retries: undefined },
+    "unknown",
+    /^Unknown/,
+  ],
+  "a ramp to an overload that retries serve": [
+    {},
+    { rate: "4..20/s", retries: undefined },
+    "unknown",
+    /^Unknown/,
+  ],
   workers: [{}, { workers: 1, thinkTime: "30ms" }, "broken", /^No/],
   "workers in service": [inService, { workers: 1, thinkTime: "30ms" }, "unknown", /^Unknown/],
 };

@@ -107,7 +107,7 @@ function listUnmodeledInAdvice({ options, plan, advice }: CasePlan & { advice: C
   const { unmodeled = [] } = plan;
   return recommended instanceof Error
     ? unmodeled
-    : listUnmodeled({ ...recommended, unmodeled, hiddenOverloads: [] }, { maxThrottled });
+    : listUnmodeled({ ...recommended, unmodeled, finalOverloads: [] }, { maxThrottled });
 }
 
 function addCommands(

@@ -33,6 +33,8 @@ export interface PlanInput {
   readonly length: Duration;
   /** Of a generated workload. */
   readonly ending: LoadEnding;
+  /** The rate at the start, relative to that of the first step. It is 1 unless the load starts with a ramp. */
+  readonly firstRateFactor: number;
   readonly clients: number;
   readonly config: Config;
   readonly client: ClientSettings;

@@ -37,7 +37,7 @@ import {
   type WorkloadFlagValues,
 } from "../../inputs/workload/workload-flag-parser.ts";
 import { deployTable } from "../../systems/dynamodb/table-deployment.ts";
-import { findDemandEnding, inferOverrides, mergeGroups } from "./demand.ts";
+import { computeFirstRateFactor, findDemandEnding, inferOverrides, mergeGroups } from "./demand.ts";
 import type { PlanInput } from "./input.ts";
 
 /** The workload of a plan. Without `metrics` and `workload`, it is generated from the flags. */
@@ -190,6 +190,9 @@ export function resolveInput(described: Partial<DescribedTable>, options: CaseOp
         : demand
           ? findDemandEnding(demand)
           : "endless",
+    firstRateFactor: computeFirstRateFactor(
+      demand && !rate ? demand.groups.flatMap((it) => (it.from > 0 ? [] : it.workload)) : tenants,
+    ),
     clients:
       flags.clients ??
       (demand?.groups.flatMap(({ clients }) => clients).length ||

@@ -92,10 +92,11 @@ export const selectShortages = <Each extends Overload>(
     .sort((one, other) => one.supply / one.demand - other.supply / other.demand);
 
 /**
- * Finds the overloads that have throttled nothing by the end of a plan. It measures the demand of the
- * last cycle, of the last minute of a recording, or else of the last step.
+ * Finds the overloads at the end of a plan. It measures the demand of the last cycle, of the last
+ * minute of a recording, or else of the last step.
  */
 export class FinalDemand {
+  overloads: readonly Overload[] = [];
   private readonly state: PlanState;
   private readonly isJob: boolean;
   private readonly window: number;
@@ -115,29 +116,27 @@ export class FinalDemand {
     this.from = length - this.window;
   }
 
-  /** Call this after each step. */
-  record(): void {
+  /** Call this after each step of the load. The retries that follow the last one have no demand. */
+  record(isLast: boolean): void {
     const { context, resources } = this.state;
     const elapsed = context.now + context.step - this.from;
-    if (elapsed < 0 || this.requestedBefore) return;
-    this.requestedBefore = new Map(
+    if (elapsed < 0 && !isLast) return;
+    this.requestedBefore ??= new Map(
       resources
         .flatMap(({ read, write }) => [read, write])
         .map((each) => [each, each.requested - each.lastDemand * elapsed]),
     );
+    if (isLast) this.overloads = this.listOverloads();
   }
 
-  listHiddenOverloads(): readonly Overload[] {
-    const { resources, context, input } = this.state;
+  private listOverloads(): readonly Overload[] {
+    const { resources, input } = this.state;
     if (this.isJob) return [];
     const candidates = resources.flatMap((resource) =>
       [resource.read, resource.write].flatMap((throughput) => {
         const { direction, growth, rate, requested, lastDemand } = throughput;
-        const isVisible = context.limits.some(
-          (each) => each.throughput === throughput && each.throttledAttempts > 0,
-        );
         const { capacity } = resource.spec;
-        if (growth !== undefined || isVisible) return [];
+        if (growth !== undefined) return [];
         // A shortage that auto scaling can end does not last.
         const policy = capacity.mode === "provisioned" ? capacity.scaling?.[direction] : undefined;
         const supply = Math.max(rate, Math.min(policy?.most ?? 0, input.config.tableQuota));

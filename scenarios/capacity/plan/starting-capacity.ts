@@ -128,13 +128,13 @@ function listFirstDemands(input: PlanInput, traffic: Traffic): readonly ByDirect
 function saveBurst(
   { savedBurst: _, ...capacity }: DescribedCapacity,
   demand: ByDirection,
-  { log, ending, tenants, unmodeled }: PlanInput,
+  { log, ending, firstRateFactor, tenants, unmodeled }: PlanInput,
 ): DescribedCapacity {
   const hasEnd = log !== undefined || ending === "job";
   if (capacity.mode !== "provisioned" || unmodeled.length > 0) return capacity;
   if (!hasEnd && ending !== "endless") return capacity;
   const isBelow = (direction: keyof ByDirection) =>
-    demand[direction] < (1 - 1e-9) * (capacity[direction] ?? 1);
+    firstRateFactor * demand[direction] < (1 - 1e-9) * (capacity[direction] ?? 1);
   const read = isBelow("read") && (hasEnd || !tenants.some(readsRanges));
   return { ...capacity, savedBurst: { read, write: isBelow("write") } };
 }

@@ -13,7 +13,7 @@ import { topologySchema } from "../../../scenarios/scenario-file/schema/topology
 import { workloadSchema } from "../../../scenarios/scenario-file/schema/workload-schema.ts";
 import { systemNames } from "../../../scenarios/systems/registry/databases.ts";
 import { timelineActions } from "../../../sim/faults/timeline-entry.ts";
-import { hasSystem, listPaths } from "./file-data.test-helper.ts";
+import { hasSystem, listPaths, listSystems } from "./file-data.test-helper.ts";
 import { generateFile, type Schema, scenarioFiles } from "./generator.test-helper.ts";
 
 test("the files cover every system, key, request type, fault and action [slow]", (t) => {
@@ -47,6 +47,16 @@ test("the files cover every system, key, request type, fault and action [slow]",
       files.some((file) => hasSystem(file, name)),
       name,
     );
+  const plain = files.filter((file) => !file.table && !file.client && !("items" in file.workload));
+  for (const name of systemNames) {
+    t.true(
+      plain.some((file) => listSystems(file).includes(name)),
+      `${name} with its defaults`,
+    );
+    const hasLevel = files.flatMap(listSystems).some((each) => each.startsWith(`${name}:`));
+    // DynamoDB's only levels are those of `workload.reads`.
+    t.is(hasLevel, name !== "dynamodb", `${name} with a level`);
+  }
 });
 
 test("a new key is drawn from its examples, and one without any is an error", (t) => {

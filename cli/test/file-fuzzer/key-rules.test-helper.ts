@@ -276,7 +276,7 @@ const workloadRules: Record<string, KeyRule> = {
       !listSystems(file)[0]!.includes(":") &&
       !(hasSystem(file, "dynamodb-partition") && hasRequest(file, /read-then-put|unchanged/)),
     chance: (file) => (isStrongGlobal(file) ? 0.9 : 0.5),
-    value: (_, file) => (file.table ? "strong" : "eventual"),
+    value: () => "strong",
   },
   "workload.clients": { when: (file) => listRegions(file).length === 0 && !file.topology?.zones },
   "workload.length": { value: drawDuration },

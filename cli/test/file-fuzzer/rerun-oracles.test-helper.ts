@@ -11,8 +11,10 @@ import { countText, lengthText, shareText } from "../../../sim/parts/text/number
 import { createPersistentTestCli } from "../../commands.test-helper.ts";
 import { expandPage } from "../../page-text.test-helper.ts";
 import { checkAnimations } from "./animation-oracle.test-helper.ts";
+import { checkBurst } from "./burst-oracle.test-helper.ts";
 import { checkClients } from "./client-oracle.test-helper.ts";
 import { checkCopy } from "./copy-oracle.test-helper.ts";
+import { checkDefaults } from "./default-oracle.test-helper.ts";
 import {
   type FileData,
   formatFile,
@@ -85,7 +87,6 @@ async function* checkKeyEffect(run: FileRun): Complaints {
     !hasWrites &&
     (file.workload.items === 0 ||
       typeof file.workload.sortKeys === "string" ||
-      (!file.table && !file.workload.items) ||
       run.cases.every(({ facts }) => !facts.requests?.served))
   )
     return;
@@ -150,7 +151,7 @@ function mayHaveNoEffect(file: FileData, path: readonly (string | number)[]): bo
         Object.keys(value!).sort().join() === "get,put"
       );
     case "items":
-      return value === (file.table ? 100 : 0);
+      return value === (listRequests(file).includes("put-if-absent") ? 0 : 100);
     default:
       return ["all", "standard", "off"].includes(`${value}`);
   }
@@ -282,10 +283,17 @@ async function* checkReportReplay({ reportPath }: FileRun): Complaints {
   }
 }
 
-export const rerunOracles: Readonly<Record<string, (run: FileRun) => Complaints>> = {
+type RerunOracle = (run: FileRun) => Complaints;
+
+const combine = (...oracles: readonly RerunOracle[]): RerunOracle =>
+  async function* (run) {
+    for (const oracle of oracles) yield* oracle(run);
+  };
+
+export const rerunOracles: Readonly<Record<string, RerunOracle>> = {
   compare: checkSameVerdict,
   expectation: checkExpectation,
-  "key-effect": checkKeyEffect,
+  "key-effect": combine(checkKeyEffect, checkDefaults),
   study: checkStudy,
   cases: checkCases,
   clients: checkClients,
@@ -300,7 +308,7 @@ export const rerunOracles: Readonly<Record<string, (run: FileRun) => Complaints>
   "late-fault": checkLateFault,
   control: checkControl,
   copy: checkCopy,
-  overload: checkOverload,
+  overload: combine(checkOverload, checkBurst),
   limits: checkLimitFlags,
   property: checkPropertyPage,
 };

@@ -9,6 +9,7 @@ import type { Draw } from "./draw.test-helper.ts";
 import {
   type FileData,
   hasOnlySystems,
+  hasRequest,
   hasSystem,
   listRegions,
   listSystems,
@@ -99,6 +100,12 @@ const machines: readonly FileData[] = [
   { diskBandwidth: "20MB/s" },
 ];
 
+/** A read preference that no read can follow is an error. */
+const hasEventualReads = (file: FileData): boolean =>
+  hasRequest(file, /^get|query|scan/) &&
+  file.workload.reads !== "strong" &&
+  !listSystems(file).some((name) => name.endsWith("linearizable"));
+
 export function drawSettings(draw: Draw, file: FileData): FileData {
   const { name } = findListedSystem(listSystems(file)[0]!.split(":")[0]!)!;
   const { table = {}, faults = [] } = file;
@@ -107,6 +114,7 @@ export function drawSettings(draw: Draw, file: FileData): FileData {
   const choices = tunedSettings[name]?.filter(
     (each) =>
       !((each.lagProfile ?? each.gsiDelay ?? each.partitionBurstDuration) && !hasDynamoDb) &&
+      !((each.readPreference ?? each.standbyReads) && !hasEventualReads(file)) &&
       !(each.synchronous_mode_strict && hasSystem(file, "mysql")) &&
       !(each.startsChained && (file.topology?.zones ?? listRegions(file)[0])),
   );

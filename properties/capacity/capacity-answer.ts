@@ -330,7 +330,7 @@ export function listUnmodeled(
     ...unmodeled,
     ...(linesMatter ? [describeSkippedCount(complete.lines)] : []),
     ...(hidden
-      ? [`the rest of a load that relies on ${nameReserve(hidden)} (${describeOverload(hidden)})`]
+      ? [`the time after ${nameReserve(hidden)} is spent (${describeOverload(hidden)})`]
       : []),
   ];
 }

@@ -55,7 +55,9 @@ export function listCheckNotes(system: ComparedSystem, hasRows: boolean): readon
       const check = findResult(system, each);
       if (!hasRows || each.verdict === "unknown") return describeExpectations([each]);
       if (check?.limit) return explainMeasuredValue(check, system.result!);
-      return each.verdict === "holds" ? [] : describeExpectations([each]);
+      if (each.verdict === "holds") return [];
+      const standing = check?.notGuaranteed && `. Not guaranteed, because ${check.notGuaranteed}`;
+      return describeExpectations([each]).map((text) => text + (standing ?? ""));
     }),
   ];
 }

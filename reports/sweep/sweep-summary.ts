@@ -20,7 +20,7 @@ export function summarizeSweep(view: SweepView): string {
   }
   if (crashNote !== "") return crashNote.trim();
   if (view.isInterrupted)
-    return `The search was interrupted. No check had failed in ${countOf(runs, "run")}.`;
+    return `Some runs are missing. No check failed in ${countOf(runs, "run")}.`;
   const scope =
     scenarios.length === 1
       ? `on ${runs === 1 ? "the only seed" : `all ${countText(runs)} seeds`}`

@@ -13,8 +13,9 @@ export function markIdenticalColumns(
 ): ComparedSystem[] {
   const identical = findIdenticalRuns(
     scenario,
-    columns.map(({ name, fingerprint, figures, setup }, index) => ({
+    columns.map(({ name, fingerprint, figures, setup, result }, index) => ({
       label: name,
+      system: result?.system,
       fingerprint,
       results: figures,
       settings: setup?.settings ?? {},

@@ -80,7 +80,7 @@ function completeDescription(value: unknown): Scenario {
   const repeats = ["seeds", "vary"].find((key) => value[key] !== undefined);
   if (repeats)
     throw new InputError(
-      `${repeats}: a draw is one run: expected an arbitrary that draws these values`,
+      `${repeats}: a draw is one run: draw these values with an arbitrary, or use everySeedHolds`,
     );
   return buildDescription(fillInDuration(value), {});
 }

@@ -107,3 +107,16 @@ cases:
   const { setup } = JSON.parse((await run(t, file, "--json")).out);
   t.like(setup.simulated, [{ load: "200 requests/s" }, { load: "200 requests/s" }]);
 });
+
+test("compare names the level that would meet an expectation [slow]", async (t) => {
+  const { directory, type } = createTestCli(t);
+  writeFileSync(join(directory, "f.yaml"), `systems: [dynamodb]${readBack("no-stale-reads")}`);
+  const { code, out } = await type("compare", "f.yaml", "--seed", "1", "--no-report");
+  t.is(code, 1);
+  t.regex(out, /use\s+dynamodb:strong/);
+});
+
+test("a warning about two identical systems names no setting", async (t) => {
+  const { text } = await run(t, "systems: [postgres, mysql]\nduration: 1s");
+  t.regex(text, /changing system had no effect/);
+});

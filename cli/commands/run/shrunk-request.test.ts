@@ -93,3 +93,20 @@ test("run loads the code of a shrunk file only through --scenario [slow]", async
   t.regex((await type(command)).out, /\nidentical/, command);
   t.is((await type("check o")).err, "");
 });
+
+for (const [system, fixed] of [
+  ["dynamodb", "dynamodb:strong"],
+  ["cassandra", "cassandra:QUORUM"],
+] as const)
+  test(`a shrunk stale read on ${system} passes with the file edited to ${fixed} [slow]`, async (t) => {
+    const toFile = (name: string) => `systems: [${name}]
+workload: { rate: 40/s, writes: 100%, readBack: { after: 0ms } }
+duration: 3s
+expect: { holds: [no-stale-reads] }`;
+    const { type } = createUser(t, { "s.yaml": toFile(system), "fixed.yaml": toFile(fixed) });
+    await type("run s.yaml --seed 1 --no-shrink --out o");
+    await type("shrink o --out stale.json");
+    t.is((await type("run stale.json --no-report")).code, 1);
+    const { code, out, err } = await type("run stale.json --scenario fixed.yaml --no-report");
+    t.is(code, 0, out + err);
+  });

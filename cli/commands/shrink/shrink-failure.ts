@@ -41,7 +41,7 @@ export function shrinkFailure(
   const { changes } = options;
   const resolved = applyScenarioOptions(resolveScenario(scenario, { seed, changes }), options);
   const withFaults = faults === undefined ? resolved : withExtraFaults(resolved, faults);
-  const chosen = findCaseByName(withFaults, { case: name, seed, changes });
+  const { chosen } = findCaseByName(withFaults, { case: name, seed, changes });
   const target = {
     scenario: withFaults,
     chosen,

@@ -64,7 +64,7 @@ const smallScenario = "systems: [cassandra]\nworkload: { rate: 5/s, keys: 3 }\nd
 for (const [name, flags, runs, label] of [
   ["fault matrix before its first fault", "--faults each", 1, /unknown, because no fault was/],
   ["study", "--seeds 1..9 --vary workload.rate=5/s,9/s", 1, /unknown, because the search was/],
-  ["sweep", "--seeds 1..9", 2, /unknown, because the search was interrupted/],
+  ["sweep", "--seeds 1..9", 2, /unknown, because some runs are missing/],
 ] as const) {
   test(`the outcome of an interrupted ${name} is unknown [slow]`, async (t) => {
     const { directory } = consumer(t);

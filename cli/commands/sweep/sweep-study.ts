@@ -37,7 +37,7 @@ function markInterrupted(study: Study): Study {
     ...study,
     outcome: {
       tone: "unknown",
-      label: "The outcome is unknown, because the search was interrupted",
+      label: "The outcome is unknown, because some runs are missing",
       detail: `In the finished runs: ${[label, ...(detail ? [detail] : [])].join(". ")}`,
     },
   };

@@ -9,6 +9,7 @@ import { chooseLead } from "./lead.ts";
 
 export interface FinishedCase {
   readonly label: string;
+  readonly system: string | undefined;
   readonly fingerprint: string | undefined;
   /** The results that the fingerprint does not cover, such as prices. */
   readonly results: unknown;
@@ -30,6 +31,7 @@ export function findIdenticalRuns(
         (other) => other.fingerprint === each.fingerprint && isSame(other.results, each.results),
       );
     if (first === undefined) return undefined;
+    if (first.system !== each.system) return { label: first.label, keys: ["system"] };
     const keys = [
       ...listDifferences(first.settings, each.settings),
       ...listFileDifferences(scenario, first.source, each.source),
@@ -50,6 +52,7 @@ export function markIdenticalCases(
   const run = { cases: results, ...(lead && { lead }) };
   const finished = results.map((result, index) => ({
     label: getCaseLabel(run, result),
+    system: result.system,
     fingerprint: result.fingerprint,
     results: [result.measures, inputs[index]!.capacity],
     settings: Object.fromEntries(result.settings.map(({ name, value }) => [name, value])),

@@ -32,7 +32,9 @@ export function rejectUnusedPreference({ generate }: Scenario, reason: string | 
   if (reason !== undefined && generate === undefined) throw new RangeError(reason);
 }
 
-const isPlainRead = (call: AnyCall): call is Extract<AnyCall, { kind: "get" | "query" | "scan" }> =>
+export const isPlainRead = (
+  call: AnyCall,
+): call is Extract<AnyCall, { kind: "get" | "query" | "scan" }> =>
   call.kind === "get" || call.kind === "query" || call.kind === "scan";
 
 /** Lists the levels of the workload's reads outside transactions. */

@@ -82,9 +82,14 @@ export function serveFirstRate(input: PlanInput, traffic: Traffic): DescribedTab
     return table;
   const demands = listFirstDemands(input, traffic);
   const gsis = table.indexes.filter(({ kind }) => kind === "global");
+  // Without burst capacity, the auto scaling of a GSI has seen only the writes that the table served.
+  const maxWrites = table.capacity.scaling?.write?.most ?? table.capacity.write ?? Infinity;
+  const servedShare = table.start === undefined ? Math.min(1, maxWrites / demands[0]!.write) : 1;
   return mapCapacities(table, (capacity, at) => {
+    const { read, write } = demands[at]!;
+    const served = { read, write: at === 0 ? write : write * servedShare };
     const recorded = traffic.recorded?.resources[at && gsis.indexOf(table.indexes[at - 1]!) + 1];
-    return saveBurst(scaleCapacity(capacity, demands[at]!, recorded, input), demands[at]!, input);
+    return saveBurst(scaleCapacity(capacity, served, recorded, input), demands[at]!, input);
   });
 }
 

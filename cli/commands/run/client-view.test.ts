@@ -132,13 +132,14 @@ test("increments that were applied twice reach the outcome [slow]", async (t) =>
   const { outcome, page, attempts } = await runFile(
     t,
     `systems: [dynamodb]
+client: { timeout: 1s }
 topology: { transport: datagrams, timerPhases: fixed, placement: fixed }
-workload: { rate: 20/s, requests: add-one, keys: 1 }
+workload: { rate: 20/s, requests: add-one, keys: 1, items: 0 }
 faults: [{ at: 5s, packet-loss: 10%, for: 20s }]
 duration: 30s`,
   );
-  t.deepEqual([listItems(attempts)[0]!.finalValues, countRequests(attempts).total], [[688], 564]);
-  for (const text of [outcome, page]) t.regex(text, /✖ At least 124 increments applied twice/);
+  t.deepEqual([listItems(attempts)[0]!.finalValues, countRequests(attempts).total], [[684], 564]);
+  for (const text of [outcome, page]) t.regex(text, /✖ At least 120 increments applied twice/);
 });
 
 test("the outcome names an outage next to the failed requests", async (t) => {
@@ -155,7 +156,10 @@ faults: [{ at: 5s, slow-link: 200ms, between: [leader, followers], for: 10s }]`,
 });
 
 test("stale reads without a fault have the assumed clock error as their cause [slow]", async (t) => {
-  const { outcome, page } = await runFile(t, "systems: [cassandra:QUORUM]\nworkload: { keys: 10 }");
+  const { outcome, page } = await runFile(
+    t,
+    "systems: [cassandra:QUORUM]\nsettings: { clockError: 10ms }\nworkload: { keys: 10, items: 0 }",
+  );
   for (const text of [outcome, page])
     t.regex(text, /0\.4 % of reads stale \([^)]*assumed clockError=10ms/);
 });

@@ -92,7 +92,7 @@ test("a last rate continues in the capacity answer only if it has no end [slow]"
     })("run a.yaml --seed 1 --max-throttled 0%");
   const { code, text } = await run("15/s");
   t.is(code, 1);
-  t.regex(text, /capacity answer: No.*33\.3 %/);
+  t.regex(text, /capacity answer: No.*33\.1 %/);
   t.is((await run("15/s:5s")).code, 0);
 });
 

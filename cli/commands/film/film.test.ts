@@ -54,7 +54,7 @@ test("a report gives the command for an incident that it does not animate [slow]
   const faults = [1, 6, 11, 16].map((second) => `{ at: ${second}s, crash: leader, for: 3s }`);
   writeFileSync(
     join(directory, "two.yaml"),
-    `systems: [dynamodb]\nworkload: { rate: 30/s, keys: 20, writes: 60% }\nfaults: [${faults.join(", ")}]\nduration: 20s`,
+    `systems: [dynamodb:strong]\nclient: { timeout: 1s }\nworkload: { rate: 30/s, keys: 20, writes: 60%, items: 0 }\nfaults: [${faults.join(", ")}]\nduration: 20s`,
   );
   await type("run", "two.yaml", "--seed", "54", "--out", "run");
   const report = readFileSync(join(directory, "run/report.html"), "utf8");
@@ -105,7 +105,7 @@ duration: 3s`,
   [
     "a capacity change before throttling",
     `systems: [dynamodb]
-table: { wcu: 20, rcu: 20 }
+table: { wcu: 20, rcu: 20, start: new }
 settings: { capacityUpdateDelay: 100ms }
 workload: { rate: 10/s, keys: 5, writes: 100% }
 faults: [{ at: 1s, update-table: { wcu: 1 } }]

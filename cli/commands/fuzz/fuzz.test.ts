@@ -31,7 +31,7 @@ test("a timed search stops at the first failure, which can be rerun and replayed
   const { runs, planned, broken, groups, shrunk } = JSON.parse(out);
   t.deepEqual([broken, planned], [1, runs]);
   t.is((await type(...groups[0].shortest.replay.split(" ").slice(2), "--no-report")).code, 1);
-  t.is((await type("replay", shrunk[0])).code, 0);
+  t.is((await type("replay", shrunk[0], "--scenario", "./store.mjs")).code, 0);
 });
 
 const silent = starter.replace("if (isWrite) effects.persist(", "if (isWrite) void (");

@@ -25,10 +25,12 @@ const small = "systems: dynamodb\ntable: { rcu: 50, wcu: 50 }\n";
 test("phases are planned like a rate with segments [slow]", async (t) => {
   const { json } = withFile(
     t,
-    `${small}workload: { rate: 20/s, keys: 1000, writes: 100% }
+    `systems: dynamodb
+table: { rcu: 50, wcu: 50, start: new }
+workload: { rate: 20/s, keys: 1000, writes: 100% }
 phases: { quiet: { until: 5s }, spike: { until: 15s, rate: 300/s } }`,
   );
-  const flags = "--wcu 50 --rate 20/s:5s,300/s:10s --keys 1000 --writes 1 --clients 12";
+  const flags = "--wcu 50 --start new --rate 20/s:5s,300/s:10s --keys 1000 --writes 1 --clients 12";
   const { throttledShare, limits } = await json("plan a.yaml");
   t.true(throttledShare > 0.7);
   t.deepEqual(limits, (await json(`plan ${flags}`)).limits);

@@ -72,7 +72,7 @@ test("a run that ends before its fault says so [slow]", async (t) => {
 test("a loss on Cassandra has the assumed clock error next to it [slow]", async (t) => {
   for (const [command, seed] of [
     ["cassandra-network-partition", 4242],
-    ["write-quorum --main-only", 2],
+    ["write-quorum --main-only --set clockError=10ms", 2],
   ] as const) {
     const run = await runScenario(t, command, seed);
     const cases = listCasesWithLosses(run).filter(({ system }) => system === "cassandra");

@@ -14,13 +14,13 @@ const layout = { paint: plainPaint, width: 100, showsPrice: false };
 const index = (name: string): string => `{name: by-${name}, partitionKey: ${name}, partitions: 1}`;
 
 test("the table of several systems has the throttled requests, and a dash for the lag that a database lacks [slow]", async (t) => {
-  const { result } = await record(`systems: [dynamodb, postgres]
+  const { result } = await record(`systems: [dynamodb, postgres:on]
 table: {maxWcu: 1, indexes: [${index("state")}]}
 workload: {rate: 30/s, writes: 1}
 duration: 1s`);
   const text = renderShortResult(result, layout);
   t.regex(text, /^ {2}dynamodb +63\s% throttled .* none +[\d.]+\sm?s$/m);
-  t.regex(text, /^ {2}postgres +none .* none +–$/m);
+  t.regex(text, /^ {2}postgres:on +none .* none +–$/m);
   t.regex(text, /throttled \(at the table's on-demand maximum of 1\sWCU\)/);
 });
 

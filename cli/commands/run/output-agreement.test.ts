@@ -311,6 +311,7 @@ const comparedFiles = {
   "retried increments on DynamoDB": {
     file: {
       systems: ["dynamodb"],
+      client: { timeout: "1s" },
       topology: { transport: "datagrams" },
       workload: { rate: "20/s", requests: "add-one", keys: 1 },
       faults: [

@@ -164,7 +164,10 @@ test("a chart has the requests that were still waiting when its axis ended [slow
   t.is(countDrawnRequests(recordings[1]!).get("still waiting"), 527);
   for (const each of recordings) t.deepEqual([...checkChart(each)], []);
   const [first] = recordings;
-  const incomplete = { ...first!, operations: first!.operations.slice(10) };
+  const incomplete = {
+    ...first!,
+    operations: first!.operations.filter(({ invoked }) => invoked < 1e6 || invoked > 2e6),
+  };
   t.regex([...checkChart(incomplete)].join(), /^total: /);
 });
 

@@ -35,7 +35,8 @@ const systems: Readonly<Record<string, readonly [System, ConformanceOptions?]>> 
   "levels of consistency": [underTest(levelsStore(), { invariants: [] }, levelsDriver)],
   "transactions request by request": [lockingStore(), { seeds: 4 }],
   // With a periodic commit log, a power loss of all machines loses acknowledged writes.
-  cassandra: [cassandra({ commitlogSync: "batch" })],
+  // Ten short runs show that it is not linearizable only with a larger clock error.
+  cassandra: [cassandra({ commitlogSync: "batch", clockError: ms(10) })],
   // The runs are short, so elections must be fast.
   mongodb: [mongodb({ electionTimeout: seconds(1), memberHeartbeatInterval: ms(200) })],
   "mongodb, sharded": [

@@ -20,9 +20,11 @@ test("each case has the fingerprint of the file with its changes [slow]", async 
     { system: "postgres", settings: { ttl: 20 }, topology: { timerPhases: "fixed" } },
   ];
   const cases = changes.map((each, index) => ({ name: `case ${index}`, ...each }));
-  const together = await run({ ...shared, cases });
+  // A table in one case changes the default load of all of them.
+  const load = { ...shared.workload, keys: 100, itemBytes: "1KB" };
+  const together = await run({ ...shared, workload: load, cases });
   for (const [index, { system, ...own }] of changes.entries()) {
-    const workload = { ...shared.workload, ...own.workload };
+    const workload = { ...load, ...own.workload };
     const alone = await run({ ...shared, ...own, workload, systems: [system] });
     t.is(together.cases[index]!.fingerprint, alone.cases[0]!.fingerprint, system);
   }

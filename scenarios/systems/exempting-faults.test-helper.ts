@@ -21,7 +21,9 @@ export function drawExemptRun(database: DatabaseName, seed: number): Scenario {
   const { randomFaults: _, ...drawn } = fuzzScenario(database, generator).generate!(seed, {});
   const machines = listStorageMachines(drawn, seed);
   const random = createStreams(seed)("exempting-faults");
-  return { ...drawn, faults: drawFaults(random, machines, drawn.duration) };
+  const run = { ...drawn, faults: drawFaults(random, machines, drawn.duration) };
+  // Only a generated scenario may have a read preference that none of its reads follows.
+  return { ...run, generate: () => run };
 }
 
 function drawFaults(

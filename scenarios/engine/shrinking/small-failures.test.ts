@@ -75,6 +75,7 @@ test("a duplicated Cassandra request among many faults shrinks to at most two fa
     gossipInterval: ms(300),
     hintDeliveryInterval: seconds(1),
     repairInterval: seconds(3),
+    clockError: ms(10),
   });
   const scenario: Scenario = {
     ...abd,

@@ -49,6 +49,7 @@ function run(
       reads: "strong",
       ...table,
     }),
+    client: { timeout: seconds(1) },
     faults,
     duration: seconds(8),
     cases: [{ system, expect: [] }],

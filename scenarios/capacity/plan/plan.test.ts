@@ -157,6 +157,19 @@ test("--update-table takes effect after two minutes, and a rejected update is re
   t.regex(plan.caveats.join(), /rejects the update at 360 s, because the previous update/);
 });
 
+test("a slow consumer catches up after a finite job, unless its records expire first", (t) => {
+  const plan = (rate: string, consumer = "batch=1") =>
+    planCapacity({
+      load: { rate, writes: "1", keys: "1", function: consumer },
+      settings: { consumerProcessingTime: "250ms" },
+    }).stream!;
+  // 2,000 records take 500 s, and the last one arrives after 20 s.
+  t.is(plan("100/s:20s").fallsBehindAt, undefined);
+  near(t, plan("100/s:20s").maxAge, 480 * second);
+  t.is(plan("100/s:20s", "batch=1,max-age=60s").fallsBehindAt, 0);
+  t.is(plan("100/s:20s", "fails-on=key-0").fallsBehindAt, 0);
+});
+
 test("a slow consumer falls behind, and a failing one blocks its shard", (t) => {
   const load = { rate: "100/s", writes: "1", keys: "1", length: "1000s" };
   const { stream } = planCapacity({

@@ -123,11 +123,11 @@ settings: { handOver: false, capacityUpdateDelay: 1s, maxTtlDeletionDelay: 2s, t
   const out = await print(t, file, "run", 93025);
   t.regex(
     out,
-    /outcome: [^:]*capacity of 1 WCU and later 150 WCU\), .*writes unavailable for 1\.86 s/,
+    /outcome: [^:]*capacity of 1 WCU and later 150 WCU\), .*writes unavailable for 1\.81 s/,
   );
   t.regex(out, /has 1 provisioned\. Throttling continued after that limit changed to 150 WCU/);
-  // One write of this zone hung while its others were throttled.
-  t.regex(out, /writes from zone b unavailable for 3\.72 s/);
+  // One write of this zone waited while its others were throttled.
+  t.regex(out, /writes from zone b unavailable for 3\.18 s/);
 });
 
 test("a slowdown without a troubled write is no outage [slow]", async (t) => {

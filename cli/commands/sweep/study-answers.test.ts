@@ -123,7 +123,7 @@ test("a study shows the range of an outage that few requests measured [slow]", a
   const file = "systems: [dynamodb]\nfaults: [{ at: 10s, crash: leader, for: 20s }]\nduration: 40s";
   const out = await runFile(t, file, "--vary workload.rate=1/s,10/s --seeds 1..5 --jobs 1");
   t.regex(out, /^ {2}1\/s +301 ms to/m);
-  t.regex(out, /outage was 301 ms to 6.52 s at workload.rate=1\/s and 1.98 s to 2.28 s at\s+10\/s/);
+  t.regex(out, /outage was 301 ms to 6.52 s at workload.rate=1\/s and 1.92 s to 2.34 s at\s+10\/s/);
   t.notRegex(out, /[≥≤]|at least/);
 });
 

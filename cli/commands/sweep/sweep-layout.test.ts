@@ -21,14 +21,14 @@ How long do writes stop when a replica fails?
 
   case              lease       write outage,        write outage,     failovers
                                 median               worst
-  leader crash      1s          1.14 s               1.33 s            1
-  leader crash      2s          1.92 s               1.98 s to 2.24 s  1
+  leader crash      1s          1.14 s               1.36 s            1
+  leader crash      2s          1.91 s               2.00 s to 2.24 s  1
   leader crash      4s          3.93 s               4.06 s            1
   follower crash    1s, 2s, 4s  none seen            none seen         0
   follower cut off  1s, 2s, 4s  none seen            none seen         0
 
-  setup  DynamoDB, 60 requests/s for 6 s. In "leader crash", from 1 s to 5 s,
-         the leader crashed. Other cases have other faults.
+  setup  DynamoDB (strong reads), 60 requests/s for 6 s. In "leader crash",
+         from 1 s to 5 s, the leader crashed. Other cases have other faults.
   note   Requests failed on 20 of 20 seeds (at most 66.5 %). Figures for the
          worst case: leader crash, lease=4s.
   note   leader crash: the failover time is assumed (settings
@@ -66,7 +66,8 @@ const matrix = `survives.yaml: 41 cells, seed 1
     storage-c-1
   per year, at your rates      2.8 h                 97.0 s
 
-  setup  MongoDB, an assumed 9 requests/s. Each fault lasted 69 s.
+  setup  MongoDB (majority writes and reads), an assumed 9 requests/s. Each
+         fault lasted 69 s.
   note   8 other faults had no effect on running clients.
   note   A partitioned zone is unavailable until the fault ends (CP).
   note   The yearly figure assumes independent faults. It counts only outages,

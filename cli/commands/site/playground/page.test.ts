@@ -89,12 +89,13 @@ test.serial("a released link keeps its fingerprint [needs chromium]", async (t) 
     until: ms(8_800),
   });
   const scenario = replaceFaults(leaderCrash, [...leaderCrash.faults, partition]);
-  const changes = { leaderLease: "1s", "topology.timerPhases": "fixed" };
+  const oldClient = { "client.timeout": "1s", "client.maxConnections": "0" };
+  const changes = { leaderLease: "1s", "topology.timerPhases": "fixed", ...oldClient };
   const options = { seed: 7, settings: changes, mode: "fast", record: false } as const;
   const { fingerprint } = runScenario(scenario, options).recording.result;
   t.is(await getFingerprint(), fingerprint);
   // The address now has the converted link.
-  t.regex(page.url(), /&faults=.*&start=fixed&v=3&/);
+  t.regex(page.url(), /&faults=.*&start=fixed&set=client.timeout.*&v=3&/);
   await page.reload();
   t.is(await getFingerprint(), fingerprint);
   await click(6, "Heal zone b");

@@ -5,7 +5,7 @@ import type { IdenticalRun } from "../results/run-result.ts";
 
 /** @param seeds how many seeds gave identical runs, if there were several */
 export const describeIdenticalRun = ({ label, keys }: IdenticalRun, seeds = 1): string =>
-  `changing ${joinWithAnd(keys)} had no effect: this case ran exactly like "${label}"${describeSeeds(seeds)}`;
+  `${keys.join() === "system" ? "" : `changing ${joinWithAnd(keys)} had no effect: `}this case ran exactly like "${label}"${describeSeeds(seeds)}`;
 
 export const describeIdenticalValues = (key: string, values: readonly string[], seeds: number) =>
   `changing ${key} had no effect: the runs with ${joinWithAnd(values)} were identical${describeSeeds(seeds)}`;

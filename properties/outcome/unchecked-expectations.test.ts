@@ -77,7 +77,7 @@ testRule(
     [[temporary("p")], ' The limit "p" was met, but may not last: it bursts.'],
     [
       [temporary("p", 5e6), temporary("q", 9e6)],
-      ' The limits "p" and "q" were met, but cannot last: it bursts. A duration of 9s would break them. If the load ends, write it as a finite job, such as rate: 30/s:20s.',
+      ' The limits "p" and "q" were met, but cannot last: it bursts. A duration of 9s would break them. If the load ends, make it a finite job by giving its last rate a duration, as in 30/s:20s.',
     ],
     [
       [temporary("p", 9e6, { scope: "A" }), temporary("p", 5e6, { scope: "B" })],

@@ -45,7 +45,8 @@ function describeTemporaryPasses(limits: readonly UncheckedExpectation[]): strin
   ).join("");
 }
 
-const jobAdvice = "If the load ends, write it as a finite job, such as rate: 30/s:20s";
+const jobAdvice =
+  "If the load ends, make it a finite job by giving its last rate a duration, as in 30/s:20s";
 
 const advise = (duration: number, object: string): string =>
   `A duration of ${formatDuration(duration as Duration)} would break ${object}. ${jobAdvice}`;

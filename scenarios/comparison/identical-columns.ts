@@ -13,9 +13,9 @@ export function markIdenticalColumns(
 ): ComparedSystem[] {
   const identical = findIdenticalRuns(
     scenario,
-    columns.map(({ name, fingerprint, figures, setup, result }, index) => ({
+    columns.map(({ name, fingerprint, figures, setup }, index) => ({
       label: name,
-      system: result?.system,
+      system: name.split(/[: ]/)[0],
       fingerprint,
       results: figures,
       settings: setup?.settings ?? {},

@@ -45,7 +45,7 @@ for (const line of [
     t.is(code, 2, text);
     t.regex(
       text,
-      /verdict: unknown.* was met, but cannot last[^:]*: GSI by-day needs 30 WCU and sustains 10, so throttling starts after about 51 s\. A duration of 80s would break it\. If the load ends, write it as a finite job/,
+      /verdict: unknown.* was met, but cannot last[^:]*: GSI by-day needs 30 WCU and sustains 10, so throttling starts after about 51 s\. A duration of 80s would break it\. If the load ends, make it a finite job/,
     );
     t.notRegex(text, /dynamodb throttled requests/);
     t.true(readPage().includes("A duration of 80s would"));

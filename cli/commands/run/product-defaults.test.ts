@@ -118,5 +118,5 @@ test("compare names the level that would meet an expectation [slow]", async (t) 
 
 test("a warning about two identical systems names no setting", async (t) => {
   const { text } = await run(t, "systems: [postgres, mysql]\nduration: 1s");
-  t.regex(text, /changing system had no effect/);
+  t.regex(text, /mysql: this case ran exactly like "postgres"/);
 });

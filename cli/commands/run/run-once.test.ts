@@ -22,5 +22,8 @@ test("a requested metric is shown for every case that has it", (t) => {
   t.deepEqual(formatRequestedMetrics({ cases }, ["failovers"]), [
     ["failovers", "not measured in this run"],
   ]);
+  t.deepEqual(formatRequestedMetrics({ cases }, ["streamBacklogAtEnd"]), [
+    ["streamBacklogAtEnd", "none in this run"],
+  ]);
   t.deepEqual(formatRequestedMetrics({ cases }), []);
 });

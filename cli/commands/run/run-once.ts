@@ -5,7 +5,7 @@ import {
   describeBillPrices,
 } from "../../../properties/capacity/bill-text.ts";
 import { valueText } from "../../../properties/metrics/measure-text.ts";
-import { getMetricLabel } from "../../../properties/metrics/metric-labels.ts";
+import { findMetricRecord, getMetricLabel } from "../../../properties/metrics/metric-labels.ts";
 import {
   describeOutcome,
   nameCapacityAnswer,
@@ -331,7 +331,8 @@ export function formatRequestedMetrics(
   const { cases } = result;
   return names.map(createNameResolver(cases)).flatMap((name) => {
     const matchingCases = cases.filter((each) => Object.hasOwn(each.measures, name));
-    if (matchingCases.length === 0) return [[name, "not measured in this run"]];
+    const absence = findMetricRecord(name)?.isZeroIfAbsent ? "none" : "not measured";
+    if (matchingCases.length === 0) return [[name, `${absence} in this run`]];
     // The name of such a share does not tell it from the requests served.
     const hasDeadline = /availability/i.test(name);
     return matchingCases.map((each, index): readonly [string, string] => [

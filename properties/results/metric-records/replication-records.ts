@@ -152,6 +152,10 @@ export const streams = {
   streamRecordsOutOfOrder: count("changes out of order", needs("stream"), harmful),
   streamBacklogAtEnd: count(
     "changes unprocessed at the end",
+    {
+      description:
+        "The changes that are still unprocessed after the consumers have had time to catch up.",
+    },
     worsenedBy("stream-backlog"),
     needs("stream"),
     harmful,

@@ -184,7 +184,7 @@ const explainJobs = ({ world }: RunConditions): string | undefined =>
 const isSingleServer = ({ world }: RunConditions): boolean =>
   world.instancesOf(server).filter(({ state }) => !state.isWitness).length === 1;
 
-export const asynchronousReason = "a failover can lose commits because replication is asynchronous";
+export const asynchronousReason = "a failover can lose commits under asynchronous replication";
 
 function explainUnsafeCommits({ settings, history }: RunConditions, needsOnlyOwnDisk: boolean) {
   for (const operation of history.operations) {

@@ -9,7 +9,7 @@ import { chooseLead } from "./lead.ts";
 
 export interface FinishedCase {
   readonly label: string;
-  readonly system: string | undefined;
+  readonly system: string;
   readonly fingerprint: string | undefined;
   /** The results that the fingerprint does not cover, such as prices. */
   readonly results: unknown;

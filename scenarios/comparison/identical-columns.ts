@@ -15,7 +15,7 @@ export function markIdenticalColumns(
     scenario,
     columns.map(({ name, fingerprint, figures, setup }, index) => ({
       label: name,
-      system: name.split(/[: ]/)[0],
+      system: name.split(/[: ]/)[0]!,
       fingerprint,
       results: figures,
       settings: setup?.settings ?? {},

@@ -157,7 +157,7 @@ test("reads show an outage that rare writes miss", async (t) => {
     "duration: 8s",
   ];
   const facts = await run(...lines, "workload: {rate: 10/s, writes: 0.1%}");
-  t.regex(describeReadOutage(facts)!, /^reads unavailable for 3\.9\d.s$/);
+  t.regex(describeReadOutage(facts)!, /^reads unavailable for 3\.90.s to 4\.74.s$/);
   t.is((await run(...lines, "workload: {rate: 10/s}")).readOutage, undefined);
 });
 

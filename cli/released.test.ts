@@ -237,7 +237,7 @@ for (const name of list("comparison")) {
 
 test("every other file is an input of a stored run, or a journal that another test resumes", (t) => {
   for (const name of list("input")) {
-    const users = listBeside(name).filter((each) => each !== name && /\.(json|mjs)$/.test(each));
+    const users = listBeside(name).filter((each) => each !== name && /\.(jsonl?|mjs)$/.test(each));
     t.true(
       users.some((each) => read(each).includes(basename(name))),
       name,

@@ -20,8 +20,8 @@ const faultLengths = {
   // At ALL, requests time out until the failure detector marks the node down.
   "cassandra:ALL": 35,
   mongodb: 25,
-  postgres: 40,
-  mysql: 40,
+  "postgres:on": 40,
+  "mysql:on": 40,
 };
 
 interface Experiment {
@@ -73,10 +73,13 @@ test.serial(
   "postgres: writing the first /sync key does not make the lock new [slow]",
   async (t) => {
     const settings = { replicationMode: "on" };
-    t.deepEqual(await listChanges({ system: "postgres", fault: "crash", settings }), []);
+    t.deepEqual(await listChanges({ system: "postgres:on", fault: "crash", settings }), []);
   },
 );
 
 test.serial("the comparison detects a cold start [slow]", async (t) => {
-  t.notDeepEqual(await listChanges({ system: "postgres", fault: "crash", warmStart: false }), []);
+  t.notDeepEqual(
+    await listChanges({ system: "postgres:on", fault: "crash", warmStart: false }),
+    [],
+  );
 });

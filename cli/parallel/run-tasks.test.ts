@@ -181,7 +181,7 @@ for (const command of [
   "run --claims W2,F3 --seed 1 --json --out out",
   "run two-cases --seeds 1..6 --json",
   "run all-well --seeds 1..3 --workload preset:ycsb-a --scale 0.01 --json",
-  "run all-well --system mongodb --set readPreference=secondary --seeds 1..3 --workload preset:ycsb-a --scale 0.01 --json",
+  "run all-well --system mongodb:majority+local --set readPreference=secondary --seeds 1..3 --workload preset:ycsb-a --scale 0.01 --json",
 ]) {
   test.serial(`${command} gives the same output with one job and with two [slow]`, async (t) => {
     const one = await runCommand(t, `${command} --jobs 1`);

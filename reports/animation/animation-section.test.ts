@@ -69,7 +69,7 @@ test("each message of a write is caused by an earlier message", (t) => {
 
 test("the copies of the item match the writes that are shown [slow]", (t) => {
   const topology = { ...leaderCrash.topology, timerPhases: "fixed" } as const;
-  const film = filmOf({ ...leaderCrash, topology });
+  const film = filmOf({ ...leaderCrash, topology, client: { timeout: ms(1_000) } });
   const [before, again] = [film.steps[0]!, film.steps.at(-1)!].map(
     ({ text }) => / writes (\d+) to key-5,/.exec(text)?.[1],
   );

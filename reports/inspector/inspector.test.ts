@@ -245,10 +245,11 @@ test("a throttled request names its limit, even on a page that has only examples
 });
 
 test("[needs chromium] a request can be filtered, found, selected and followed", async (t) => {
-  const { run } = await record("dynamodb", isolate("leader-zone"));
+  const { run } = await record("dynamodb", `${isolate("leader-zone")}\nclient: { timeout: 1s }`);
   const { select, result, paths, operations } = inspect(run);
   const key = "</script><img src=x onerror=alert(1)>";
-  const renamed = operations.map((each, index) => (index === 0 ? { ...each, key } : each));
+  const first = operations.find(({ phase }) => phase === "load");
+  const renamed = operations.map((each) => (each === first ? { ...each, key } : each));
   const html = renderReport({ ...run, cases: [{ ...run.cases[0]!, operations: renamed }] });
   const { page, errors } = await openPage(t, await openBrowser(t), html, {
     hash: "#case-1-operations",

@@ -12,7 +12,8 @@ const run = async (file: string, changes = {}) =>
     .recording;
 
 test("choosing an incident changes the picture, the animation and the URL [needs chromium]", async (t) => {
-  const recording = await run(`systems: [dynamodb, { system: "cassandra:ALL", label: "<i>all</i>" }]
+  const recording =
+    await run(`systems: [dynamodb:strong, { system: "cassandra:ALL", label: "<i>all</i>" }]
 workload: { rate: 20/s }
 faults: [{ at: 2s, crash: leader, for: 4s }, { at: 12s, crash: leader, for: 4s }]
 duration: 18s`);

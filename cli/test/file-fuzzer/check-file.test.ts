@@ -23,6 +23,7 @@ async function runGlobalTable(t: ExecutionContext) {
     systems: ["dynamodb"],
     table: { wcu: 100, regions: ["us-east-1", "us-west-2"] },
     workload: { rate: "20/s", keys: 3 },
+    client: { timeout: "1s" },
     faults: [{ at: "3s", crash: "routers", for: "4s" }],
     duration: "8s",
   };

@@ -213,7 +213,10 @@ export function planComparison(
         systems: markIdenticalColumns(
           source,
           guardFaults(results, original.file?.requireFaultEffects),
-          script ? [] : columns.map(({ ownCase }) => ownCase),
+          columns.map(({ system, ownCase }) => ({
+            system: system.name,
+            source: script ? undefined : ownCase,
+          })),
         ),
       };
     },

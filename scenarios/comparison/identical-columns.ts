@@ -2,24 +2,23 @@
 
 import { describeIdenticalRun } from "../../properties/outcome/identical-runs.ts";
 import type { ComparedSystem } from "../../properties/results/comparison-result.ts";
-import { findIdenticalRuns } from "../engine/runner/evaluate/identical-cases.ts";
-import type { Case, Scenario } from "../engine/scenario.ts";
+import { type FinishedCase, findIdenticalRuns } from "../engine/runner/evaluate/identical-cases.ts";
+import type { Scenario } from "../engine/scenario.ts";
 
-/** @param sources the case of each column that ran with its own workload */
+/** @param inputs each column's system, and its case if it ran with its own workload */
 export function markIdenticalColumns(
   scenario: Scenario,
   columns: readonly ComparedSystem[],
-  sources: readonly (Case | undefined)[],
+  inputs: readonly Pick<FinishedCase, "system" | "source">[],
 ): ComparedSystem[] {
   const identical = findIdenticalRuns(
     scenario,
     columns.map(({ name, fingerprint, figures, setup }, index) => ({
       label: name,
-      system: name.split(/[: ]/)[0]!,
       fingerprint,
       results: figures,
       settings: setup?.settings ?? {},
-      source: sources[index],
+      ...inputs[index]!,
     })),
   );
   return columns.map((column, index) => {

@@ -55,7 +55,7 @@ for (const search of ["fuzz --seeds 1..500", "fuzz --time 1min", "sweep --guided
     const read = (name: string) => readFileSync(join(directory, "out", name), "utf8");
     t.like(JSON.parse(read("summary.json")), expected);
     t.is(read("results.jsonl").trim().split("\n").length, 3);
-    t.regex(read("sweep.html"), /interrupted/);
+    t.regex(read("sweep.html"), /Some runs are missing/);
   });
 }
 
@@ -63,7 +63,12 @@ const smallScenario = "systems: [cassandra]\nworkload: { rate: 5/s, keys: 3 }\nd
 
 for (const [name, flags, runs, label] of [
   ["fault matrix before its first fault", "--faults each", 1, /unknown, because no fault was/],
-  ["study", "--seeds 1..9 --vary workload.rate=5/s,9/s", 1, /unknown, because the search was/],
+  [
+    "study",
+    "--seeds 1..9 --vary workload.rate=5/s,9/s",
+    1,
+    /unknown, because some runs are missing/,
+  ],
   ["sweep", "--seeds 1..9", 2, /unknown, because some runs are missing/],
 ] as const) {
   test(`the outcome of an interrupted ${name} is unknown [slow]`, async (t) => {

@@ -3,8 +3,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import type { ExecutionContext } from "ava";
 import { patterns } from "./drawing/patterns.ts";
-import { chartStyle } from "./style/chart-style.ts";
-import { theme } from "./style/theme.ts";
+import { chartStyle, themeStyle } from "./style/sheets.generated.ts";
 import type { Markup } from "./text/escape.ts";
 
 const folder = new URL("./test/golden/", import.meta.url);
@@ -19,7 +18,7 @@ export function matchesGolden(t: ExecutionContext, name: string, picture: Markup
 
 /** Compares the style sheet that the golden files refer to. */
 export function matchesGoldenStyle(t: ExecutionContext): void {
-  matchesFile(t, "chart.css", `${theme}\n${fonts}${chartStyle}`);
+  matchesFile(t, "chart.css", `${themeStyle}\n${fonts}\n${chartStyle}\n`);
 }
 
 function matchesFile(t: ExecutionContext, name: string, found: string): void {

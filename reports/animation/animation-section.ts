@@ -4,6 +4,7 @@ import type { CaseRecording } from "../../properties/results/run-result.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { instantText } from "../../sim/parts/text/number-text.ts";
 import { playerScript } from "../layout/page-scripts.generated.ts";
+import { animationPlayerStyle } from "../style/sheets.generated.ts";
 import { type Markup, type MarkupPart, markup, trusted } from "../text/escape.ts";
 import { stageWidth } from "./animation-layout.ts";
 import { drawOperationOrder } from "./animation-operations.ts";
@@ -14,7 +15,6 @@ import {
   drawPhoneStage,
   listLegendLines,
 } from "./animation-stage.ts";
-import { animationPageStyle, animationPictureStyle } from "./animation-style.ts";
 import { findKeyStep } from "./animation-times.ts";
 
 export interface AnimationInput {
@@ -110,7 +110,7 @@ export function renderAnimation(
   const operationOrder = violating.size > 0 && drawOperationOrder(visibleOperations, violating);
   return markup`<section class="film" id="${id}" data-clock="${clock.join(" ")}" data-steps="${stepTimes.join(" ")}" data-key="${String(findKeyStep(animation))}" data-length="${times.length.toFixed(2)}">
 <h2>${title}${caseName !== undefined && markup` <span class="soft">· ${caseName}</span>`}</h2>
-<style>${trusted(animationPictureStyle + animationPageStyle)}${sheet.style()}</style>
+<style>${trusted(animationPlayerStyle)}${sheet.style()}</style>
 <div class="film-player"><div class="film-stage" role="img" aria-label="${title}" tabindex="0"><svg class="film-wide"${layout.width > stageWidth && markup` style="min-width:${layout.width}px"`} viewBox="0 0 ${layout.width} ${layout.height}">${body}${drawNodeTargets(layout)}</svg>${phoneStage}</div></div>
 <p class="film-key"><span>${listLegendLines(animation)}</span><span class="film-clock"></span></p>
 <div class="film-player film-captions" aria-live="polite"><p class="film-caption"></p><p class="film-event"></p></div>

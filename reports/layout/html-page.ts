@@ -4,15 +4,7 @@
  */
 
 import { patternSheet } from "../drawing/patterns.ts";
-import { chartStyle } from "../style/chart-style.ts";
-import { conflictStyle } from "../style/conflict-style.ts";
-import { inspectorStyle } from "../style/inspector-style.ts";
-import { outcomeStyle } from "../style/outcome-style.ts";
-import { pageStyle } from "../style/page-style.ts";
-import { panelStyle } from "../style/panel-style.ts";
-import { summaryStyle } from "../style/summary-style.ts";
-import { theme } from "../style/theme.ts";
-import { viewerPageStyle, viewerStyle } from "../style/viewer-style.ts";
+import { pageStyle } from "../style/sheets.generated.ts";
 import { type Markup, type MarkupPart, markup, trusted } from "../text/escape.ts";
 import { playerScript, reportScript } from "./page-scripts.generated.ts";
 
@@ -33,7 +25,7 @@ const renderDocument = (
   content: Markup,
 ): Markup => markup`<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1"><meta http-equiv="Content-Security-Policy" content="${policy} ${scripts}"><title>${title}</title>
-<style>${trusted(theme + pageStyle + panelStyle + outcomeStyle + chartStyle + conflictStyle + summaryStyle + viewerStyle + viewerPageStyle + inspectorStyle)}</style></head><body>
+<style>${trusted(pageStyle)}</style></head><body>
 ${content}</body></html>
 `;
 

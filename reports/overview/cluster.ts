@@ -12,19 +12,12 @@ import { instantText } from "../../sim/parts/text/number-text.ts";
 import { isReplica, listRolePeriods } from "../animation/animation-labels.ts";
 import { layOutStill } from "../animation/animation-layout.ts";
 import { drawAnimationStill } from "../animation/animation-stage.ts";
-import { animationPictureStyle } from "../animation/animation-style.ts";
 import { findKeyStep, isWait } from "../animation/animation-times.ts";
 import type { LeadInput } from "../lead/lead-picture.ts";
 import { type Markup, markup } from "../text/escape.ts";
 
 /** In pixels. */
 export const clusterWidth = 400;
-
-export const clusterStyle = `${animationPictureStyle}
-.opening{display:flex;gap:12px 32px;align-items:flex-start}.opening>div{flex:1;min-width:0}
-.cluster{flex:0 1 ${clusterWidth}px;max-width:${clusterWidth}px;margin-top:8px}.cluster>svg{min-width:0;font-size:12px}.cluster figcaption{margin:4px 0 0;line-height:1.4}
-@media (max-width:900px){.opening{display:block}.cluster{margin-top:14px}}
-`;
 
 /** More nodes would not be legible. */
 const maxReplicas = 9;

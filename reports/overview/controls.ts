@@ -3,14 +3,6 @@
 import type { RunResult } from "../../properties/results/run-result.ts";
 import { type Markup, markup } from "../text/escape.ts";
 
-export const controlStyle = `
-.choices{display:flex;flex-wrap:wrap;gap:8px 24px;align-items:flex-end}.choices fieldset{display:flex;flex-wrap:wrap;gap:3px;min-width:0;margin:0;padding:0;border:0}.choices legend{padding:0 0 2px;font-size:13px;color:var(--soft)}
-.choices label{position:relative;min-width:44px;padding:5px 12px;font-size:14px;font-weight:650;text-align:center;background:var(--paper);border:1px solid var(--faint);border-radius:4px;cursor:pointer}.choices label:hover{background:var(--ok-soft)}
-.choices input{position:absolute;inset:0;width:100%;height:100%;margin:0;opacity:0;cursor:pointer}.choices label:has(:checked){color:var(--paper);background:var(--ok);border-color:var(--ok)}.choices label:has(:focus-visible){outline:2px solid var(--ink);outline-offset:1px}
-.choices .noted{display:flex;flex-wrap:wrap;gap:4px 24px;align-items:flex-end}.choices .control-note{flex:0 1 340px;margin:0;font-size:13px;line-height:1.35;color:var(--soft)}
-@media (forced-colors:active){.choices label:has(:checked){text-decoration:underline;border-width:3px}}
-`;
-
 /**
  * Renders a group of radio buttons for each control. `data-default` marks the file's own value.
  * A note that several controls share follows the last of them.

@@ -22,11 +22,12 @@ import { renderVerdictBadge } from "../layout/verdict-badge.ts";
 import { renderAnnouncements, renderWarnings } from "../panels/announcements.ts";
 import { describeRunAnswer } from "../panels/banner.ts";
 import { embedFragment } from "../site/excerpts.ts";
+import { overviewStyle, rerunStyle } from "../style/sheets.generated.ts";
 import { addBars } from "../summary/bars.ts";
 import { type Markup, markup, trusted } from "../text/escape.ts";
-import { clusterStyle } from "./cluster.ts";
+import { clusterWidth } from "./cluster.ts";
 import { chartGap, type OverviewPicture } from "./picture.ts";
-import { renderRerunPanel, renderSimulator, rerunScripts, rerunStyle } from "./reruns.ts";
+import { renderRerunPanel, renderSimulator, rerunScripts } from "./reruns.ts";
 
 export interface OverviewRun {
   readonly result: RunResult;
@@ -44,20 +45,6 @@ export interface OverviewRun {
   /** The section replaces a part of a page that already has the controls. */
   readonly isRerun?: boolean;
 }
-
-const style = `
-html{scroll-padding-top:0}h1.question{font-size:27px}
-.contents{display:flex;flex-wrap:wrap;gap:6px;margin:10px 0 0;padding:0;list-style:none}.contents a{display:block;padding:3px 12px;font-size:13px;font-weight:650;text-decoration:none;color:var(--ink);background:var(--raised);border:1px solid var(--hair);border-radius:15px;overflow-wrap:anywhere}.contents a:hover{border-color:var(--ok)}
-.scenario{margin-top:28px;padding-top:20px;border-top:1px solid var(--hair);overflow-wrap:anywhere}.scenario>.eyebrow{margin-bottom:0}.scenario>h2{font-size:22px}.scenario .announced{margin:8px 0;padding:4px 20px;font-size:13px}
-.lesson{margin-top:10px;padding:10px 18px;background:var(--raised);border-left:5px solid var(--ok);border-radius:3px}.lesson p:first-child{font-size:17px;line-height:1.4}.lesson p+p{margin-top:3px}
-.case-note,.setup{margin-top:10px;font-size:14px}.setup summary{font-weight:400;color:var(--soft)}.setup dl{margin:0}.setup dt{margin-top:8px;font-weight:650}.setup dd{margin:0;color:var(--soft)}
-.picture{margin:16px 0 12px}.picture>h3,.picture .lead h2{font-size:13px;font-weight:400;color:var(--soft)}.picture section{margin-top:0}.picture .key-list{margin:2px 0 0;gap:2px 10px}.picture .key-list li{gap:4px}
-.charts{display:grid;grid-template-columns:repeat(var(--columns),minmax(0,1fr));gap:6px ${chartGap}px}.charts figure{margin-top:4px}.charts figcaption{margin-bottom:2px;font-size:15px}
-.actions{display:flex;flex-wrap:wrap;gap:8px;align-items:center;margin-top:12px}.actions .primary{color:var(--paper);background:var(--ok);border-color:var(--ok)}.actions span{margin-left:6px}
-.scenario pre{margin:8px 0;padding:10px 14px;white-space:pre-wrap;background:var(--raised);border-radius:3px}main>.replay{margin-top:36px}
-@media (max-width:900px){.charts{grid-template-columns:repeat(min(2,var(--columns)),minmax(0,1fr))}}
-@media (max-width:700px){h1.question{font-size:22px}.scenario>h2{font-size:19px}.lesson{padding:10px 12px}.lesson p:first-child{font-size:15px}.charts{grid-template-columns:minmax(0,480px)}.actions span{margin-left:0}}
-`;
 
 /**
  * @param metrics the names of the metrics that get a column in every scenario that has them
@@ -79,7 +66,7 @@ export function renderOverview(
   const seeds = [...new Set(results.map(({ seed }) => seed))];
   const ifChanged = (text: string) => simulator && markup`<span class="if-changed">${text}</span>`;
   const content = [
-    markup`<style>${trusted(style + clusterStyle + (simulator ? rerunStyle : ""))}</style>${patternSheet}`,
+    markup`<style>${trusted(overviewStyle + (simulator ? rerunStyle : ""))}:root{--cluster-width:${clusterWidth}px;--chart-gap:${chartGap}px}</style>${patternSheet}`,
     renderPageHeader({
       command: "run",
       subject: `${seeds.length > 1 ? "seeds" : "seed"} ${seeds.join(", ")}`,

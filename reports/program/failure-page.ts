@@ -3,23 +3,9 @@
 import { renderPlainPage } from "../layout/html-page.ts";
 import { renderPageHeader } from "../layout/page-header.ts";
 import { renderVerdictBadge } from "../layout/verdict-badge.ts";
+import { programStyle } from "../style/sheets.generated.ts";
 import { type Markup, markup, trusted } from "../text/escape.ts";
 import type { CallView, FailureView } from "./failure-view.ts";
-
-const style = `
-pre{margin:0;font:13px/1.5 var(--mono);white-space:pre-wrap;overflow-wrap:anywhere}
-.result code{white-space:pre-wrap}
-section{margin-top:28px}section>h2+.lede{margin-bottom:10px}.replay{margin-top:12px}.replay code{user-select:all;white-space:pre-wrap}
-.faults{margin:4px 0 0;padding-left:22px;overflow-wrap:anywhere}.announced{margin:12px 0}
-.calls{margin:0;padding:0;list-style:none;font-size:13px;border-top:1px solid var(--hair)}
-.calls li{display:grid;grid-template-columns:minmax(0,2fr) minmax(0,6fr) minmax(0,4fr);gap:4px 20px;padding:10px 12px;border-bottom:1px solid var(--hair);overflow-wrap:anywhere}
-.calls code{display:block;font-size:12.5px;white-space:pre-wrap;unicode-bidi:isolate}
-.calls .noted{background:var(--unknown-tint);box-shadow:inset 4px 0 var(--unknown)}
-.calls .omitted{display:block;color:var(--soft)}.calls .badge{white-space:normal}
-.calls .remark{margin-top:4px;font-weight:650;font-style:normal}
-.links{margin-top:12px}.links a{display:inline-block;margin-left:10px}
-.output{padding:12px;background:var(--raised);border:1px solid var(--hair);border-radius:4px}
-@media(max-width:720px){.calls li{grid-template-columns:minmax(0,1fr)}.calls .sender .under{display:inline;margin-left:8px}}`;
 
 export function renderFailurePage(view: FailureView): string {
   const { tool, seed, message, replay, warnings, output } = view;
@@ -31,7 +17,7 @@ export function renderFailurePage(view: FailureView): string {
     label,
     details: [markup`<code>${message}</code>`],
   } as const;
-  const content = markup`<style>${trusted(style)}</style>${renderPageHeader({ command: "program", subject: `seed ${seed}`, question, answer })}
+  const content = markup`<style>${trusted(programStyle)}</style>${renderPageHeader({ command: "program", subject: `seed ${seed}`, question, answer })}
 ${warnings.length > 0 && markup`<pre class="announced">${warnings.join("\n")}</pre>`}
 ${renderFaults(view.faults)}
 <p class="replay"><span class="soft">Replay:</span><code id="replay">${replay}</code></p>

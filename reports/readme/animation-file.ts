@@ -7,19 +7,10 @@ import type { Animation } from "../../properties/results/animation.ts";
 import { instantText } from "../../sim/parts/text/number-text.ts";
 import type { AnimationSheet } from "../animation/animation-sheet.ts";
 import { drawAnimationStage, drawClock, listLegendLines } from "../animation/animation-stage.ts";
-import { animationPictureStyle } from "../animation/animation-style.ts";
 import type { AnimationTimes } from "../animation/animation-times.ts";
 import { measureText } from "../drawing/text-fit.ts";
-import { theme } from "../style/theme.ts";
+import { animationFileStyle } from "../style/sheets.generated.ts";
 import { type Markup, markup, trusted } from "../text/escape.ts";
-
-const style = `
-:root{--sans:system-ui,-apple-system,"Segoe UI",Roboto,Arial,sans-serif}
-svg{background:var(--paper);font:13px var(--sans);fill:var(--ink)}
-.title{font-size:20px;font-weight:650}.caption{font-size:18px;font-weight:600}
-.step{fill:var(--paper);stroke:var(--hair)}.now{fill:none;stroke:var(--ink);stroke-width:2}.step-name{font-weight:600}.step-time{fill:var(--soft)}
-@media (prefers-reduced-motion:reduce){*{animation:none!important}}
-`;
 
 const [margin, top] = [20, 52];
 
@@ -35,7 +26,7 @@ export function renderAnimationFile(animation: Animation): string {
   const steps = drawStepRow(animation, times, sheet, { y: below + 72, width: layout.width });
   const [width, height] = [layout.width + 2 * margin, below + 136];
   return markup`<svg xmlns="http://www.w3.org/2000/svg" viewBox="${-margin} 0 ${width} ${height}" role="img"><title>${animation.title}</title><desc>${animation.steps.map(({ text }) => `${text} `)}</desc>
-<style>${trusted(theme + style + animationPictureStyle)}${sheet.style()}</style>
+<style>${trusted(animationFileStyle)}${sheet.style()}</style>
 <rect x="${-margin}" width="${width}" height="${height}" fill="var(--paper)"/><text class="title" x="0" y="34">${animation.title}</text>
 <g transform="translate(0 ${top})">${body}${legend}${clock}</g>
 ${captions}${steps}</svg>

@@ -3,7 +3,7 @@
 import { formatPlanAnswer } from "../../properties/capacity/capacity-answer.ts";
 import type { CapacityPlan } from "../../properties/capacity/capacity-plan.ts";
 import { buildCapacityChart } from "../plan/capacity-panel.ts";
-import { viewerStyle } from "../style/viewer-style.ts";
+import { viewerStyle } from "../style/sheets.generated.ts";
 import { markup } from "../text/escape.ts";
 import { layOutChart } from "../viewer/draw-chart.ts";
 import { drawParagraph, pictureTop, pictureWidth, renderPictureFile } from "./picture-file.ts";

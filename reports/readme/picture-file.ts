@@ -1,17 +1,12 @@
 /** The frame of the README's still pictures: standalone SVG files that follow the color scheme. */
 
 import { type Font, wrapText } from "../drawing/text-fit.ts";
-import { theme } from "../style/theme.ts";
+import { pictureFileStyle } from "../style/sheets.generated.ts";
 import { type Markup, type MarkupPart, markup, trusted } from "../text/escape.ts";
 
 /** With its margins, a picture is about as wide as a README on GitHub, so text keeps its size. */
 export const pictureWidth = 880;
 const margin = 20;
-
-const baseStyle = `
-svg{font:13px system-ui,-apple-system,"Segoe UI",Roboto,Arial,sans-serif;fill:var(--ink);overflow:visible}
-.title{font-size:18px;font-weight:650}.strong{font-weight:600}.soft{fill:var(--soft)}
-`;
 
 interface Picture {
   readonly title: string;
@@ -28,7 +23,7 @@ export const pictureTop = 44;
 export function renderPictureFile({ title, altText, style, bottom, body }: Picture): string {
   const [width, height] = [pictureWidth + 2 * margin, bottom + margin];
   return markup`<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="${-margin} 0 ${width} ${height}" role="img"><title>${title}</title><desc>${altText}</desc>
-<style>${trusted(theme + baseStyle + style)}</style>
+<style>${trusted(pictureFileStyle + style)}</style>
 <rect x="${0.5 - margin}" y="0.5" width="${width - 1}" height="${height - 1}" rx="6" fill="var(--paper)" stroke="var(--hair)"/><text class="title" y="34">${title}</text>
 ${body}</svg>
 `.markup;

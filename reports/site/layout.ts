@@ -3,10 +3,10 @@
 import { patternSheet } from "../drawing/patterns.ts";
 import { renderPlainPage } from "../layout/html-page.ts";
 import { renderOutcomeBadge } from "../layout/verdict-badge.ts";
+import { siteStyle } from "../style/sheets.generated.ts";
 import { join, type Markup, type MarkupPart, markup, trusted } from "../text/escape.ts";
 import { renderSiteNavigation, type SiteSection } from "./navigation.ts";
 import type { Site, SitePage } from "./site-model.ts";
-import { siteStyle } from "./site-style.ts";
 
 interface PageFrame {
   readonly title: string;

@@ -7,6 +7,7 @@ import { renderHeaderTag, renderPageHeader } from "../layout/page-header.ts";
 import { listScript } from "../layout/page-scripts.generated.ts";
 import { renderHtmlTable } from "../layout/table.ts";
 import { renderOutcomeBadge, renderVerdictBadge } from "../layout/verdict-badge.ts";
+import { storedStyle } from "../style/sheets.generated.ts";
 import { type Markup, type MarkupPart, markup, trusted } from "../text/escape.ts";
 import type { StoredEntry, StoredView } from "./stored-view.ts";
 
@@ -29,13 +30,6 @@ function countEntriesThatFit(entries: readonly StoredEntry[]): number {
   return firstOverBudget < 0 ? entries.length : firstOverBudget;
 }
 
-const style = `
-th button{font:inherit;color:inherit;background:none;border:0;padding:0;text-align:left}th button:hover{text-decoration:underline}
-th[aria-sort=ascending] button::after{content:" ↑"}th[aria-sort=descending] button::after{content:" ↓"}
-.stored td{overflow-wrap:anywhere}.stored td:nth-child(1){min-width:220px}.stored td:nth-child(4){width:56%}.stored td:nth-child(2),.stored td:nth-child(3),.stored td:nth-child(5){white-space:nowrap}
-@media (max-width:700px){.stored tr{display:flex;flex-wrap:wrap;gap:2px 14px;padding:8px 0;border-bottom:1px solid var(--hair)}.stored td,.stored th{border:0;padding:0}.stored td:nth-child(1),.stored td:nth-child(4){flex:1 0 100%}}
-`;
-
 const headings = { sweep: "Sweeps", run: "Runs", comparison: "Comparisons" } as const;
 
 export function renderStoredPage({ name, entries }: StoredView): string {
@@ -48,7 +42,7 @@ export function renderStoredPage({ name, entries }: StoredView): string {
   const question = `Which results are stored in ${name}?`;
   return renderPlainPage(
     question,
-    markup`<style>${trusted(style)}</style>${renderPageHeader({ command: "stored", subject: name, question })}
+    markup`<style>${trusted(storedStyle)}</style>${renderPageHeader({ command: "stored", subject: name, question })}
 <p class="lede"><b>${formatSummary(entries)}</b>. <code>npx quorate stored</code> generates this page. Runs stored later are added to it.</p>
 <p class="find" hidden><label for="find">Find</label><input id="find" type="search"><output id="found" for="find"></output></p>
 ${sections}${omitted > 0 && markup`<p class="note">${countOf(omitted, "older result")} not listed. Run <code>npx quorate stored</code> on a subfolder to list its contents.</p>`}

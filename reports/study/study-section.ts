@@ -5,16 +5,10 @@ import type { FormatReplay, Study } from "../../properties/results/study-result.
 import { withServedLatencies } from "../../properties/study/served-latencies.ts";
 import { renderDisclosure } from "../layout/collapsed-panel.ts";
 import { renderScorecard } from "../layout/scorecard-table.ts";
+import { studyStyle } from "../style/sheets.generated.ts";
 import { escapeScript, type Markup, markup, trusted } from "../text/escape.ts";
 import { selectStudyData } from "./study-data.ts";
 import { createStudyPageLayout } from "./study-summary.ts";
-
-const style = `
-#study{margin-top:12px;overflow-wrap:anywhere}#study>h2{margin-top:20px;font-size:17px}
-#study svg{min-width:0;width:auto;max-width:none;font-size:12px;cursor:pointer}#study-charts .wide{overflow-x:hidden;max-height:1500px}#study h3{color:var(--ink)}#study h3::first-letter{text-transform:uppercase}.selected-run{fill:none;stroke:var(--ink);stroke-width:1.5}#study li::before{content:"●";color:var(--series)}
-#study-controls{padding:8px 0;border-bottom:1px solid var(--hair)}#study .replay{flex-wrap:nowrap}#study button{flex:none}
-#study-fields{display:grid;grid-template-columns:repeat(auto-fit,minmax(150px,1fr));gap:4px 12px;margin-bottom:8px;font-size:12px;color:var(--soft)}#study select{display:block;width:100%;font:13px var(--sans);padding:5px;color:var(--ink);background:var(--paper);border:1px solid var(--faint);border-radius:4px}
-`;
 
 /** Returns undefined if no run has a metric. */
 export function renderStudySection(
@@ -45,7 +39,7 @@ export function renderStudySection(
     options?: readonly { name?: string; label: string }[],
   ) =>
     markup`<label${options && options.length < 2 && markup` hidden`}>${title}<select id="study-${id}">${options?.map(({ label, name = label }) => markup`<option value="${name}">${label}</option>`)}</select></label>`;
-  return markup`<section id="study"><style>${trusted(style)}</style><h2>Every run</h2><p class="small soft">Select a run in a chart or in the lists to see the command that replays it. ${omissions.join(" ")}<noscript> The charts need JavaScript.</noscript></p>
+  return markup`<section id="study"><style>${trusted(studyStyle)}</style><h2>Every run</h2><p class="small soft">Select a run in a chart or in the lists to see the command that replays it. ${omissions.join(" ")}<noscript> The charts need JavaScript.</noscript></p>
 <div id="study-charts"></div><div id="study-controls"><div id="study-fields" hidden>${renderField("metric", "Metric", data.metrics)}${renderField("against", "Stale reads against", against)}${renderField("point", "Case", data.points)}${renderField("run", "Run")}</div>
 <p class="replay"><code id="study-replay" role="status">${formatReplay(points[point]!, seed)}</code><button type="button" data-copy="study-replay" hidden>Copy</button></p></div>
 ${statistics}<script type="application/json" id="study-data">${trusted(escapeScript(data))}</script></section>`;

@@ -16,6 +16,7 @@ import { renderVerdictBadge } from "../layout/verdict-badge.ts";
 import { renderEvidenceList } from "../panels/evidence-list.ts";
 import { renderStudyWithScript } from "../study/study-page.ts";
 import { summarizeStudy } from "../study/study-summary.ts";
+import { sweepStyle } from "../style/sheets.generated.ts";
 import { toNote } from "../summary/layout.ts";
 import {
   escapeScript,
@@ -30,15 +31,6 @@ import { chooseGridShape, type GridSquare, groupIntoGridSquares } from "./grid-s
 import { drawSeedGrid, type GridRows, layOutGrid, renderGridLegend } from "./seed-grid.ts";
 import { describeSweepConfidence, summarizeSweep } from "./sweep-summary.ts";
 import type { FailedCheck, FailureKind, ShrunkView, SweepView } from "./sweep-view.ts";
-
-const style = `
-.seeds{fill:none;stroke-width:var(--cell);stroke-dasharray:var(--cell) var(--gap)}#grid{cursor:pointer}
-.seeds.holds{stroke:var(--ok-fill)}.seeds.unknown{stroke:var(--unknown)}.seeds.broken{stroke:var(--failed)}.seeds.crash{stroke:var(--ink)}.seeds.none{stroke:var(--hair)}
-.seeds.over-unknown{stroke:url(#dots)}.seeds.over-broken{stroke:url(#diagonal)}.seeds.over-crash{stroke:url(#vertical)}#ring{stroke:var(--ink)}
-#choice{display:flex;flex-wrap:wrap;gap:8px 14px;align-items:center;font-size:13px;color:var(--soft);margin-top:14px}#choice input,#choice select{font:13px var(--sans);max-width:100%;padding:6px 10px;margin-left:6px;color:var(--ink);background:var(--paper);border:1px solid var(--faint);border-radius:4px}#choice input{width:9em}
-#said{font-size:15px;font-weight:600;margin:14px 0 8px;color:var(--tone);overflow-wrap:anywhere}#said.crash,#said.none{color:var(--ink)}
-.failure{margin-top:28px;padding-left:18px;border-left:4px solid var(--tone)}.failure h3{overflow-wrap:anywhere}.failure p{margin-top:6px;overflow-wrap:anywhere}.failure ol{margin:8px 0 0;padding-left:24px;font-size:13px;overflow-wrap:anywhere}
-`;
 
 function createSummary(view: SweepView): ResultSummary {
   const { verdict, notes = [], study: { study } = {} } = view;
@@ -70,7 +62,7 @@ export function renderSweepPage(view: SweepView): string {
   const files = markup`<a href="results.jsonl">results.jsonl</a>, in the same folder as this page, has one line per run${study && markup`, and <a href="runs.csv">runs.csv</a> has their metrics`}. `;
   return renderPlainPage(
     question,
-    markup`<style>${trusted(style)}</style>${renderSummary({ command: "sweep", subject, question, setup }, createSummary(view))}${view.study && renderStudyWithScript(view.study)}${hasGrid && [patternSheet, renderGridSection(view)]}${renderFailureSection(view)}${renderEvidenceSection(view)}${view.coverage && renderCoverageSection(view.coverage, view.runs)}
+    markup`<style>${trusted(sweepStyle)}</style>${renderSummary({ command: "sweep", subject, question, setup }, createSummary(view))}${view.study && renderStudyWithScript(view.study)}${hasGrid && [patternSheet, renderGridSection(view)]}${renderFailureSection(view)}${renderEvidenceSection(view)}${view.coverage && renderCoverageSection(view.coverage, view.runs)}
 <section><h2>This sweep</h2><p class="replay source"><code id="again">${command}</code><button type="button" data-copy="again" hidden>Copy</button></p>
 <p class="small soft source">${!view.isAlone && files}With ${version}, the same seeds and settings reproduce this page byte for byte.</p></section>
 ${hasGrid && markup`<script>${trusted(sweepScript.text)}</script>`}`,

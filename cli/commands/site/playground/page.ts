@@ -9,10 +9,11 @@ import {
   studyScript,
 } from "../../../../reports/layout/page-scripts.generated.ts";
 import { renderSiteNavigation } from "../../../../reports/site/navigation.ts";
+import { playgroundStyle } from "../../../../reports/style/sheets.generated.ts";
 import { type Markup, markup, trusted } from "../../../../reports/text/escape.ts";
 import type { ListedScenario } from "../../../catalog/listed-scenario.ts";
 import { renderPlanTab, renderTerraformParser } from "../plan-tab/plan-tab.ts";
-import { labStyle, renderLabTab } from "./lab-tab.ts";
+import { renderLabTab } from "./lab-tab.ts";
 
 /**
  * Renders the playground as a single HTML file that contains the simulator and its controls.
@@ -38,7 +39,7 @@ export function playgroundPage(
   const workerText = worker.replaceAll(/<(?=\/script|!--)/gi, "\\x3C");
   return renderPlainPage(
     "Quorate: playground",
-    markup`<style>${trusted(tabStyle + labStyle)}</style>${patternSheet}${renderTabs("Playground", tabs)}
+    markup`<style>${trusted(playgroundStyle)}</style>${patternSheet}${renderTabs("Playground", tabs)}
 <script type="text/plain" id="simulator">${trusted(workerText)}</script>
 ${scripts.map(({ text }) => markup`<script>${trusted(text)}</script>`)}${hasPlan && renderTerraformParser()}
 <script type="text/plain" id="report-script">${trusted(reportScript.text)}</script>
@@ -54,11 +55,6 @@ interface Tab {
   readonly title: string;
   readonly content: Markup;
 }
-
-const tabStyle = `
-main{padding-top:8px}.tab-bar{display:flex;flex-wrap:wrap;gap:0 24px;align-items:center;border-bottom:1px solid var(--hair);margin-bottom:12px}.tab-bar h1{font-size:20px}
-[role=tab]{font-size:15px;border:0;border-radius:0;padding:9px 16px;color:var(--soft)}[role=tab][aria-selected=true]{color:var(--ink);box-shadow:inset 0 -3px var(--ok)}
-`;
 
 /** Renders the page's heading, its tabs and their panels. The first tab is selected. */
 function renderTabs(heading: string, tabs: readonly Tab[]): Markup {

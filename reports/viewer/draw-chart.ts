@@ -29,7 +29,7 @@ import {
 import { resolveRequestRow } from "./request-rows.ts";
 import type { RequestTable } from "./request-table.ts";
 import { clipSeries, drawSeriesRow } from "./series-row.ts";
-import { listDecadeTicks, listTimeTicks } from "./ticks.ts";
+import { listDecadeTicks, listTimeTicks, minTickSpacing } from "./ticks.ts";
 
 export interface DrawOptions {
   readonly width: number;
@@ -167,9 +167,12 @@ function clipRow(source: Row, chart: Chart, frame: RowFrame, requests?: RequestT
 /** Charts of the same width have the same edges, so that one cursor lines up across them. */
 function createFrame(
   chart: Chart,
-  { span = chart.span, width, op, left: margin }: DrawOptions,
+  { span = chart.span, width: available, op, left: margin }: DrawOptions,
 ): RowFrame {
-  const [left, right] = [margin ?? (width > 900 ? 132 : width > 500 ? 84 : 58), width - 14];
+  const left = margin ?? (available > 900 ? 132 : available > 500 ? 84 : 58);
+  // If the margins leave less room than one tick needs, the chart is wider, and the page scales it.
+  const right = Math.max(available - 14, left + minTickSpacing);
+  const width = right + 14;
   const project = (time: number) => (chart.axis?.isLogarithmic ? ln(Math.max(1, time)) : time);
   const start = project(span.from);
   const scale = (right - left) / (project(span.until) - start || 1);

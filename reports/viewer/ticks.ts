@@ -49,10 +49,13 @@ export function listDecadeTicks(
   return ticks.filter((_, index) => index % stride === 0);
 }
 
+/** In pixels. A time axis must be at least this wide. */
+export const minTickSpacing = 45;
+
 /** Lists round times whose labels fit side by side in `width` pixels. */
 export function listTimeTicks(span: Span, width: number): { at: number; label: string }[] {
   const perPixel = (span.until - span.from) / width;
-  let step = roundDuration(45 * perPixel);
+  let step = roundDuration(minTickSpacing * perPixel);
   while (step < (measureText(formatTick(span.until, step, span)) * 1.5 + 10) * perPixel)
     step = roundDuration(step + 1);
   return listMultiples(span, step).map((at) => ({ at, label: formatTick(at, step, span) }));

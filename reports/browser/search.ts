@@ -1,7 +1,8 @@
-/** Searches the entries that the site's search page contains. The query is `?q=` in the URL. */
+/** Searches the entries that the site's search page contains. */
 
 /*! Includes MiniSearch, copyright Luca Ongaro, under the MIT license. */
 import MiniSearch, { type SearchResult } from "minisearch";
+import { onAddressChange, parseAddress, updateAddress } from "./address.ts";
 import { getById, readJson, selectAll } from "./dom.ts";
 
 /** See `site/search-page.ts`. */
@@ -66,29 +67,28 @@ function renderMatch({ id, terms }: SearchResult): HTMLElement {
 
 let matches: readonly SearchResult[] = [];
 
-function showMore(): void {
+function showMore(count = pageSize): void {
   const resultCount = list.children.length;
-  list.append(...matches.slice(resultCount, resultCount + pageSize).map(renderMatch));
+  list.append(...matches.slice(resultCount, resultCount + count).map(renderMatch));
   moreButton.hidden = list.children.length === matches.length;
 }
 
-function search(): void {
+function search(count = pageSize): void {
   const query = input.value.trim();
   const exact = index.search(query);
   matches =
     exact.length > 0 ? exact : index.search(query, { fuzzy: (term) => term.length > 4 && 0.2 });
-  const count = `${matches.length} ${matches.length === 1 ? "result" : "results"}`;
-  let status = `${count} for ${exact.length > 0 ? "" : "words similar to "}“${query}”`;
+  const results = `${matches.length} ${matches.length === 1 ? "result" : "results"}`;
+  let status = `${results} for ${exact.length > 0 ? "" : "words similar to "}“${query}”`;
   if (matches.length === 0) status = `Nothing matches “${query}”. Try fewer or different words.`;
   getById("found").textContent = query === "" ? "" : status;
   list.replaceChildren();
-  showMore();
+  showMore(count);
 }
 
 input.addEventListener("input", () => {
   search();
-  const query = new URLSearchParams({ q: input.value });
-  history.replaceState(null, "", input.value === "" ? location.pathname : `?${query}`);
+  updateAddress({ q: input.value, results: undefined });
 });
 input.form!.addEventListener("submit", (event) => {
   event.preventDefault();
@@ -97,6 +97,7 @@ input.form!.addEventListener("submit", (event) => {
 moreButton.addEventListener("click", () => {
   const resultCount = list.children.length;
   showMore();
+  updateAddress({ results: list.children.length });
   selectAll("a", list)[resultCount]?.focus();
 });
 addEventListener("keydown", (event) => {
@@ -108,6 +109,14 @@ addEventListener("keydown", (event) => {
   focusTargets[current + step]?.focus();
 });
 
-input.value = (new URLSearchParams(location.search).get("q") ?? "").slice(0, input.maxLength);
-search();
+/** The forms of other pages send the query as `?q=`. */
+function showAddress(): void {
+  const { values } = parseAddress();
+  const query = values.get("q") ?? new URLSearchParams(location.search).get("q") ?? "";
+  input.value = query.slice(0, input.maxLength);
+  search(Math.max(pageSize, Number(values.get("results")) || 0));
+}
+
+onAddressChange(showAddress);
+showAddress();
 input.focus();

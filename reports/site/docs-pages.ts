@@ -8,24 +8,29 @@ import { type Site, toFileName } from "./site-model.ts";
 export interface DocsPage extends Article {
   /** The path from the site's root. */
   readonly file: string;
+  readonly isManual: boolean;
 }
 
 /** Renders each article's Markdown. Links to files that the site lacks become plain text. */
-export function parseDocs({ articles }: Site): readonly DocsPage[] {
-  const paths = new Set(articles.map(({ name }) => `/docs/${name}`));
+export function parseDocs({ articles }: Pick<Site, "articles">): readonly DocsPage[] {
+  const paths = new Set(articles.map(({ name }) => resolvePath(name)));
   const resolveLink = (from: string, target: string): string | undefined => {
-    const [, path, anchor = ""] = /^([\w./-]+)\.md(#.*)?$/.exec(target) ?? [];
+    const [, path, anchor = ""] = /^([\w./-]+?)(?:\.md|\/)?(#.*)?$/.exec(target) ?? [];
     if (path === undefined) return /^(https:|#)/.test(target) ? target : undefined;
-    const { pathname } = new URL(path, `file:///docs/${from}`);
-    return paths.has(pathname) ? toPageName(path) + anchor : undefined;
+    return paths.has(resolvePath(path, from)) ? toPageName(path) + anchor : undefined;
   };
-  return articles.map(({ name, text }) => ({
+  return articles.map(({ name, text, isManual }) => ({
+    isManual,
     file: getDocsFileName(name),
     ...renderArticle(text, (target) => resolveLink(name, target)),
   }));
 }
 
-export const getDocsFileName = (article: string): string => `docs/${toPageName(article)}`;
+/** Returns the path from the root of the package, which is also the root of the site. */
+const resolvePath = (path: string, fromArticle = ""): string =>
+  new URL(path, `file:///docs/${fromArticle}`).pathname.slice(1);
+
+export const getDocsFileName = (article: string): string => toPageName(resolvePath(article));
 
 const toPageName = (path: string): string =>
   path.replace(/[^/]+$/, (name) => toFileName(name === "README" ? "index" : name));

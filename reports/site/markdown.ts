@@ -53,6 +53,12 @@ export function renderArticle(text: string, linkTo: LinkResolver): Article {
   return { title, content: trusted(makeScrollable(html)), sections };
 }
 
+export const listLinkTargets = (text: string): readonly string[] =>
+  markdownParser
+    .parse(text, {})
+    .flatMap(({ children }) => children ?? [])
+    .flatMap((span) => (span.type === "link_open" ? String(span.attrGet("href")) : []));
+
 function resolveLinks({ children }: Token, linkTo: LinkResolver): void {
   let isLink = false;
   for (const span of children ?? []) {

@@ -45,17 +45,19 @@ const listSearchEntries = (site: Site, docs: readonly DocsPage[]): readonly Sear
       url: `claims.html#${id}`,
     }),
   ),
-  ...docs.flatMap(({ file, title, sections }) =>
-    sections.map(
-      ({ heading, level, anchor, text }): SearchEntry => ({
-        kind: "Documentation",
-        title: heading,
-        name: level === 1 ? "" : title,
-        text,
-        url: level === 1 ? file : `${file}#${anchor}`,
-      }),
+  ...docs
+    .filter(({ isManual }) => isManual)
+    .flatMap(({ file, title, sections }) =>
+      sections.map(
+        ({ heading, level, anchor, text }): SearchEntry => ({
+          kind: "Documentation",
+          title: heading,
+          name: level === 1 ? "" : title,
+          text,
+          url: level === 1 ? file : `${file}#${anchor}`,
+        }),
+      ),
     ),
-  ),
 ];
 
 export const renderSearchPage = (site: Site, docs: readonly DocsPage[]): string =>

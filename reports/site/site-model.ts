@@ -52,10 +52,13 @@ export interface SiteClaim {
   readonly scenarios: readonly string[];
 }
 
-/** A documentation page: its name, such as "my-table", and its Markdown source. */
+/** A page of the manual, or a file that it links to, as Markdown. */
 interface SiteArticle {
+  /** The path from docs/ without ".md", such as "my-table", "example/raft.ts" or "../CHANGELOG". */
   readonly name: string;
   readonly text: string;
+  /** The search covers only these pages. */
+  readonly isManual: boolean;
 }
 
 export interface Site {

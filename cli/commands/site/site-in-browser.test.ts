@@ -122,7 +122,7 @@ test.serial("search works by keyboard, and its query stays text [needs chromium]
   ] as const) {
     await page.locator("#query").fill(query);
     t.is((await listResults())[0], first);
-    t.is(new URL(page.url()).searchParams.get("q"), query);
+    t.is(new URLSearchParams(new URL(page.url()).hash.slice(1)).get("q"), query);
   }
   await page.locator("#query").fill("casandra");
   t.regex(await readText(page, "#found"), /^\d+ results for words similar to/);
@@ -137,6 +137,42 @@ test.serial("search works by keyboard, and its query stays text [needs chromium]
   await page.goto(`${root}search.html?q=%E0${"x".repeat(5_000)}`);
   t.is((await page.locator("#query").inputValue()).length, 200);
   t.deepEqual(problems, []);
+});
+
+test.serial(
+  "the manual's links open examples, the schema and the changelog [needs chromium]",
+  async (t) => {
+    const { page, problems } = await openSite(t, await openBrowser(t));
+    for (const [file, link, text] of [
+      ["docs/async-protocols.html", "example/gossip.mjs.html", /import .* from "quorate"/],
+      ["docs/writing-scenarios.html", "scenario.schema.json.html", /"\$schema"/],
+      ["docs/index.html", "../CHANGELOG.html", /0\.9\.0/],
+    ] as const) {
+      await page.goto(root + file);
+      await page.locator(`article a[href="${link}"]`).first().click();
+      t.regex(await readText(page, "article"), text);
+    }
+    t.deepEqual(problems, []);
+  },
+);
+
+test.serial("the address of a search or a list restores its view [needs chromium]", async (t) => {
+  const { page } = await openSite(t, await openBrowser(t));
+  const assertRestored = async (selector: string) => {
+    const other = await page.context().newPage();
+    await other.goto(page.url());
+    t.is(await other.innerText(selector), await page.innerText(selector));
+  };
+  await page.goto(`${root}search.html?q=lease`);
+  await page.locator("#query").fill("leader");
+  await page.getByRole("button", { name: "Show more results" }).click();
+  t.is(await page.locator("#matches li").count(), 40);
+  await assertRestored("main");
+  for (const file of ["scenarios.html", "claims.html", "bugs.html"]) {
+    await page.goto(root + file);
+    await page.locator(".chips a").last().click();
+    await assertRestored(".group:target");
+  }
 });
 
 const looks = {

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
+import { mkdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { listSiteFiles, renderSiteFiles } from "../../../reports/site/site-files.ts";
 import type { Site, SiteBug } from "../../../reports/site/site-model.ts";
@@ -29,6 +29,7 @@ import { listClaims } from "../list/list-claims.ts";
 import { type PlannedPage, planPages } from "./page-plan.ts";
 import { createPageRunner, listPageFiles, type PageTasks, type WrittenPage } from "./page-tasks.ts";
 import { playgroundPage } from "./playground/page.ts";
+import { readManual } from "./read-manual.ts";
 import { readWorkerBundle } from "./worker-bundle.ts";
 
 interface Flags {
@@ -83,7 +84,7 @@ async function writeSite(
   parallelism: Parallelism,
 ): Promise<void> {
   const owner = { kind: "site", root: folder } as const;
-  const [worker, articles] = [readWorkerBundle(), readDocumentation()];
+  const [worker, articles] = [readWorkerBundle(), readManual()];
   const hasPlayground = worker !== undefined;
   const playground = hasPlayground
     ? [{ name: "playground.html", contents: [playgroundPage(all, worker)] }]
@@ -159,23 +160,4 @@ async function loadSiteBugs(): Promise<readonly SiteBug[]> {
     statement,
     caughtBy: caughtBy.name,
   }));
-}
-
-/** Reads the documentation, whose relative path differs between the sources and the build. */
-function readDocumentation(): Site["articles"] {
-  const docs = ["../../../docs/", "../../../../docs/"]
-    .map((path) => new URL(path, import.meta.url))
-    .find((folder) => existsSync(folder))!;
-  const read = (file: string, as: BufferEncoding) => readFileSync(new URL(file, docs), as);
-  const embedCharts = (text: string): string =>
-    text.replaceAll(
-      /(?<=\]\()[\w-]+\.(svg|png)(?=\))/g,
-      (file, type) =>
-        `data:image/${type === "svg" ? "svg+xml" : type};base64,${read(file, "base64")}`,
-    );
-  return ["", "generated/", "internals/"]
-    .flatMap((folder) => readdirSync(new URL(folder, docs)).map((file) => folder + file))
-    .filter((file) => file.endsWith(".md"))
-    .sort((one, other) => (one < other ? -1 : 1))
-    .map((file) => ({ name: file.slice(0, -3), text: embedCharts(read(file, "utf8")) }));
 }

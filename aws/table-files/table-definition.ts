@@ -11,6 +11,7 @@ import {
 } from "../../scenarios/inputs/parsing.ts";
 import { parseTableDefinition, sanitizeName } from "../../scenarios/inputs/tables/api-shape.ts";
 import {
+  AmbiguousTableError,
   findTables,
   listDeployedTables,
   selectTable,
@@ -114,7 +115,13 @@ function readTables(
       .map(({ described, request }) => ({ described: maskTable(described, secrets), request }));
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    const message = createMask(secrets)(error.message);
+    const mask = createMask(secrets);
+    const message = mask(error.message);
+    if (error instanceof AmbiguousTableError)
+      throw new AmbiguousTableError(
+        message,
+        error.tables.map((name) => mask(name)),
+      );
     throw error instanceof UnknownParameterError
       ? new UnknownParameterError(message, error.parameter)
       : new InputError(message);

@@ -19,7 +19,7 @@ export function withUsageErrors<Result>(parse: () => Result): Result {
   try {
     return parse();
   } catch (error) {
-    throw error instanceof InputError ? new UsageError(error.message) : error;
+    throw error instanceof InputError ? new UsageError(error.message, { cause: error }) : error;
   }
 }
 

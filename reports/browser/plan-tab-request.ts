@@ -19,9 +19,10 @@ export interface PlanTabRequest {
 }
 
 export interface PlanTabReply {
-  /** The plan as an HTML fragment, and as a page to download. */
+  /** The plan, the tables to select from, or the help, as an HTML fragment. */
   readonly content: string;
-  readonly page: string;
+  /** The plan as a page to download. */
+  readonly page?: string;
 }
 
 export const maxPlanMegabytes = 50;

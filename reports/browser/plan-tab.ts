@@ -1,6 +1,7 @@
 /** Sends the plan tab's files and options to the worker, and shows the plan. */
 
-import { getById, selectAll } from "./dom.ts";
+import { onAddressChange, parseAddress, updateAddress } from "./address.ts";
+import { findEnclosing, getById, selectAll } from "./dom.ts";
 import {
   type DroppedFile,
   maxOptionCharacters,
@@ -39,8 +40,8 @@ function showState(
   // On a phone, the form fills the first screen.
   panel.querySelector("header")?.scrollIntoView({ block: "nearest" });
   URL.revokeObjectURL(download.href);
-  download.hidden = reply === undefined;
-  if (reply)
+  download.hidden = reply?.page === undefined;
+  if (reply?.page !== undefined)
     void completePage(reply.page).then((file) => (download.href = URL.createObjectURL(file)));
 }
 
@@ -79,8 +80,12 @@ function stop(text = ""): void {
   showState("empty", text);
 }
 
+/** Dropped files stay in the browser, so a link has neither them nor the name of their table. */
+const saveOptions = () => updateAddress({ options: options.value || undefined });
+
 async function runPlan(): Promise<void> {
   stop();
+  saveOptions();
   const planId = latestPlanId;
   for (const button of selectAll("[data-removes]")) {
     button.hidden = listFiles(getById(button.dataset.removes!)).length === 0;
@@ -115,8 +120,9 @@ function runPlanWithOptions(text: string): void {
 }
 
 function followLink(): void {
-  const text = new URLSearchParams(location.hash.slice(1)).get("options");
-  if (text !== null) runPlanWithOptions(text);
+  const text = parseAddress().values.get("options");
+  if (text === null) saveOptions();
+  else if (text !== options.value || !panel.dataset.state) runPlanWithOptions(text);
 }
 
 getById("plan-form").addEventListener("submit", (event) => {
@@ -127,7 +133,15 @@ getById("plan-cancel").addEventListener("click", () => stop("The plan was cancel
 getById("plan-example").addEventListener("click", () =>
   runPlanWithOptions(getById("plan-example").dataset.options!),
 );
-addEventListener("hashchange", followLink);
+getById("plan-result").addEventListener("click", (event) => {
+  const name = findEnclosing(event, "[data-table]")?.dataset.table;
+  if (name === undefined) return;
+  tableName.value = name;
+  tableName.focus();
+  void runPlan();
+});
+options.addEventListener("input", saveOptions);
+onAddressChange(followLink);
 followLink();
 for (const input of [tableFiles, trafficFiles]) input.addEventListener("change", runPlan);
 for (const button of selectAll("[data-removes]")) {

@@ -192,7 +192,18 @@ export function selectTable(
   }
   const distinct = tables.filter(({ isReplica }) => !isReplica);
   if (tables.length === 1 || distinct.length === 1) return distinct[0] ?? tables[0]!;
-  throw new InputError(
+  throw new AmbiguousTableError(
     `${from} defines ${countOf(tables.length, "table")}: select one, as in ${from}#${names[0]}`,
+    names,
   );
+}
+
+/** The file defines several tables, and none was selected. */
+export class AmbiguousTableError extends InputError {
+  readonly tables: readonly string[];
+
+  constructor(message: string, tables: readonly string[]) {
+    super(message);
+    this.tables = tables;
+  }
 }

@@ -62,6 +62,20 @@ test("the chart of a GSI that throttles the table comes first", (t) => {
   t.deepEqual(content.match(/(?<=<h3 class="sub">)(?:GSI|Table)/g), ["GSI", "Table"]);
 });
 
+test("a file with several tables gives their list", (t) => {
+  const tables = [{ name: "tables.yaml", bytes: readFileSync("docs/example/tables.yaml") }];
+  const { content, page } = planOnDisk(t, { tables });
+  const names = content.match(/(?<=data-table=")[^"]+/g)!;
+  t.deepEqual([names.length, names[0], page], [7, "orders", undefined]);
+});
+
+test("--help lists the options, and the options that the tab suggests need no file", (t) => {
+  for (const options of ["--help", "-h", "npx quorate plan --help-all"])
+    t.regex(planFiles({ ...empty, options }).content, /--max-throttled.*--wcu/s);
+  const [options] = /(?<=such as ).*?(?= or --help)/.exec(renderPlanTab().markup)!;
+  t.regex(planFiles({ ...empty, options }).content, /class="outcome/);
+});
+
 test("a file in the wrong box is identified", (t) => {
   t.throws(() => planOnDisk(t, { tables: [log] }), { message: /log\.csv is traffic/ });
   t.throws(() => planOnDisk(t, { traffic: [textFile("orders.json", orders)] }), {
@@ -83,7 +97,7 @@ test("options are read as on the command line, with quotation marks", (t) => {
     options: `--wcu 100 --rate '120/s' --writes="1" --length 1h`,
   });
   t.regex(content, /table my-table needs 120 WCU and has 100 provisioned/);
-  t.true(page.includes(content));
+  t.true(page!.includes(content));
 });
 
 for (const [input, message] of [

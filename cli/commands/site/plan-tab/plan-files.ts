@@ -1,5 +1,6 @@
 /** Runs `quorate plan` on the files and options of the playground's second tab. */
 
+import { CommanderError } from "commander";
 import { isModuleFile } from "../../../../aws/table-files/table-files.ts";
 import type {
   DroppedFile,
@@ -7,6 +8,9 @@ import type {
   PlanTabRequest,
 } from "../../../../reports/browser/plan-tab-request.ts";
 import { renderPlan, renderPlanContent } from "../../../../reports/plan/page.ts";
+import { markup } from "../../../../reports/text/escape.ts";
+import { AmbiguousTableError } from "../../../../scenarios/inputs/tables/find-tables.ts";
+import { countOf } from "../../../../sim/parts/text/number-text.ts";
 import { readText } from "../../../files/text-file.ts";
 import { readWorkloadFile } from "../../../options/workload-input.ts";
 import { UsageError } from "../../../process/usage-error.ts";
@@ -17,13 +21,28 @@ import { createPageOptions } from "../../plan/plan-page.ts";
 import { type PlanFlags, readPlanRequest, runPlan } from "../../plan/plan-request.ts";
 import { withFiles } from "./memory-files.ts";
 
+type PlanInput = Omit<PlanTabRequest, "terraformParser">;
+
 /** @throws UsageError with the command line's message for invalid input */
-export function planFiles({
-  tables,
-  traffic,
-  tableName,
-  options,
-}: Omit<PlanTabRequest, "terraformParser">): PlanTabReply {
+export function planFiles(request: PlanInput): PlanTabReply {
+  try {
+    return createPlan(request);
+  } catch (error) {
+    const { cause } = error as Error;
+    if (cause instanceof AmbiguousTableError) return { content: renderTableList(cause.tables) };
+    if (error instanceof CommanderError) return { content: renderHelp() };
+    throw error;
+  }
+}
+
+const renderTableList = (names: readonly string[]): string =>
+  markup`<p>The file defines ${countOf(names.length, "table")}. Select one:</p><p class="plan-tables">${names.map((name) => markup`<button type="button" data-table="${name}">${name}</button>`)}</p>`
+    .markup;
+
+const renderHelp = (): string =>
+  markup`<pre class="wide" tabindex="0">${createPlanCommand(io).helpInformation()}</pre>`.markup;
+
+function createPlan({ tables, traffic, tableName, options }: PlanInput): PlanTabReply {
   const files = [...tables, ...traffic];
   validateFiles(files, traffic.length);
   return withFiles(files, () => {
@@ -34,7 +53,8 @@ export function planFiles({
     const flags = parseOptions(options);
     const typedSelector = table && matchDroppedFile("--table", flags.table, table);
     if (traffic[0]) matchDroppedFile("--workload", flags.workload, traffic[0]);
-    const selector = tableName === "" ? typedSelector : `#${tableName}`;
+    const selector =
+      tableName === "" ? typedSelector : findSelector(tableName, table!) || `#${tableName}`;
     const request = explainMisplacedFile(table, traffic[0], () =>
       readPlanRequest(io, {
         ...flags,
@@ -56,12 +76,17 @@ function validateFiles(files: readonly DroppedFile[], trafficFiles: number): voi
   if (repeated !== undefined) throw new UsageError(`two files are named ${repeated}`);
 }
 
+/** Returns the "#TABLE" or "" that follows the file's name, or undefined for another path. */
+function findSelector(path: string, { name }: DroppedFile): string | undefined {
+  const typed = path.replace(/^.*[/\\]/, "");
+  return typed === name || typed.startsWith(`${name}#`) ? typed.slice(name.length) : undefined;
+}
+
 /** A pasted command may name the dropped file. Returns the "#TABLE" that follows it, or "". */
-function matchDroppedFile(flag: string, path: string | undefined, { name }: DroppedFile): string {
+function matchDroppedFile(flag: string, path: string | undefined, file: DroppedFile): string {
   if (path === undefined) return "";
-  const typedFileName = path.replace(/^.*[/\\]/, "");
-  if (typedFileName === name || typedFileName.startsWith(`${name}#`))
-    return typedFileName.slice(name.length);
+  const selector = findSelector(path, file);
+  if (selector !== undefined) return selector;
   throw new UsageError(`${flag} conflicts with the dropped file: remove one of them`);
 }
 
@@ -114,9 +139,10 @@ function chooseTableFile(files: readonly DroppedFile[]): DroppedFile | undefined
 function parseOptions(text: string): PlanFlags {
   // A text field joins the lines of a pasted command, and keeps their backslashes.
   const options = text.replace(/^\s*(?:\$ )?(?:npx )?(?:quorate )?plan\b|(?<=\s)\\(?=\s|--)/g, "");
+  // The error for an unknown option recommends --help-all.
   return createPlanCommand(io)
-    .helpOption(false)
-    .parse(splitArguments(options), { from: "user" })
+    .configureOutput({ writeOut: () => {} })
+    .parse(splitArguments(options.replace(/--help-all\b/, "--help")), { from: "user" })
     .opts<PlanFlags>();
 }
 

@@ -114,9 +114,10 @@ test("the plan tab gives the command line's answers and errors for dropped files
 
   await choose("#plan-traffic", "log.csv");
   await choose("#plan-table", "tables.yaml");
-  const { err } = await type("plan", "--table", "tables.yaml", "--workload", "log.csv");
-  t.is((await read("#plan-error")).replace("Error", "quorate"), err.trim());
-  await page.fill("#plan-name", "Reports");
+  t.regex(await read("#plan-result"), /defines 7 tables/);
+  await page.getByRole("button", { name: "Reports", exact: true }).click();
+  await expectAnswer("--table", "tables.yaml#Reports", "--workload", "log.csv");
+  await page.fill("#plan-name", "tables.yaml#Reports");
   await page.press("#plan-name", "Enter");
   await expectAnswer("--table", "tables.yaml#Reports", "--workload", "log.csv");
   await page.fill("#plan-name", "");
@@ -128,6 +129,9 @@ test("the plan tab gives the command line's answers and errors for dropped files
   await expectAnswer("--table", "tables.yaml#Reports", "--workload", "sjis.csv");
   t.true((await read("#hot-keys")).includes("これはテストのキーです"));
 
+  await page.fill("#plan-options", "--help");
+  await page.press("#plan-options", "Enter");
+  t.regex(await read("#plan-result"), /--max-throttled/);
   await page.fill("#plan-options", `'--${tag}'`);
   await page.press("#plan-options", "Enter");
   t.true((await read("#plan-error")).includes(`unknown option "--<img`));

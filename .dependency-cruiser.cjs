@@ -26,7 +26,7 @@ const storedDataReaders = [
   "cli/commands/replay/stored-version.ts",
   "cli/commands/serve/serve.ts",
   "cli/commands/shrink/read-scenario-file.ts",
-  "cli/commands/site/playground/lab-request.ts",
+  "cli/commands/site/playground/lab-state.ts",
   "cli/commands/sweep/journal.ts",
   "cli/commands/sweep/results-file.ts",
   "cli/run-store/existing-files.ts",

@@ -1,18 +1,19 @@
 import { readFileSync } from "node:fs";
 import type { Plugin } from "esbuild";
+import { parse } from "yaml";
+import { canOpenInLab } from "../cli/commands/site/playground/lab-file.ts";
+import { asObject, isObject } from "../scenarios/inputs/parsing.ts";
+import { copyScenarioFile, rewriteScenarioFile } from "../scenarios/scenario-file/copy.ts";
 import { bundleWorker } from "./bundle-worker.ts";
-import { listScenarioSources, toScenarioName } from "./paths.js";
+import { listScenarioSources, root, toScenarioName } from "./paths.js";
 import { shortenNames } from "./shorten-names.js";
 
-/** A link carries the text of a catalog file. The worker needs it only to apply its controls. */
+/** The playground loads the module of a catalog file only to run it unchanged. */
 const omitScenarioText: Plugin = {
   name: "omit-scenario-text",
   setup(bundler) {
     bundler.onLoad({ filter: /catalog.*\.generated\.ts$/ }, ({ path }) => ({
-      contents: readFileSync(path, "utf8").replace(
-        /^export const text(?!.*\\ncontrols:).*$/m,
-        'const text = "";',
-      ),
+      contents: readFileSync(path, "utf8").replace(/^export const text.*$/m, 'const text = "";'),
       loader: "ts",
     }));
   },
@@ -55,14 +56,37 @@ const omitSchemaText: Plugin = {
   },
 };
 
+/** The lab's copy of a file has no bounds or expected failures, so it never shows their reasons. */
+function omitReasons(text: string): string {
+  const omit = (value: unknown, path: readonly string[]): unknown => {
+    if (Array.isArray(value)) return value.map((each) => omit(each, path));
+    if (isObject(value))
+      return Object.fromEntries(
+        Object.entries(value).map(([key, each]) => [key, omit(each, [...path, key])]),
+      );
+    return /\bexpect\.(violated\.|.*\b(because|source)$)/.test(path.join(".")) ? "omitted" : value;
+  };
+  const data = asObject(omit(parse(text), []));
+  const shortened = rewriteScenarioFile(text, data);
+  return copyScenarioFile(shortened) === copyScenarioFile(text) ? shortened : text;
+}
+
+/** See `Catalog` in cli/commands/site/playground/lab-catalog.ts. */
+async function formatCatalogEntry(source: string): Promise<string> {
+  const { text, default: scenario } = await import(new URL(source, root).href);
+  const entry =
+    text !== undefined && canOpenInLab(text)
+      ? JSON.stringify({ question: scenario.question, text: omitReasons(text) })
+      : `{ load: () => import("./${source}") }`;
+  return `"${toScenarioName(source)}": ${entry}`;
+}
+
 /** The simulator with every scenario, as one script for a browser's worker. */
 export async function bundlePlayground(): Promise<string> {
-  const imports = listScenarioSources().map(
-    (source) => `"${toScenarioName(source)}": () => import("./${source}")`,
-  );
+  const entries = await Promise.all(listScenarioSources().map(formatCatalogEntry));
   const contents = `import { serve } from "./cli/commands/site/playground/worker.ts";
 import { loadHclParser } from "./scripts/browser-modules/hcl-parser.js";
-const scenarios = { ${imports.join(", ")} };
+const scenarios = { ${entries.join(", ")} };
 serve(self, scenarios, loadHclParser);`;
   const plugins = [omitScenarioText, omitReportScript, omitStyleSheet, omitSchemaText];
   // Inlined functions are shorter, but compress worse.

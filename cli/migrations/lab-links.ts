@@ -1,83 +1,114 @@
-/** Converts the playground links of earlier releases. */
+/** Converts the playground links of earlier releases to scenario files. */
 
-import {
-  fixedStart,
-  type KeyChange,
-  type LabRequest,
-  type LabState,
-  linkedValues,
-} from "../../reports/browser/lab-protocol.ts";
-import { isPath } from "../../scenarios/engine/overrides/variants.ts";
+import type { LabLink } from "../../reports/browser/lab-protocol.ts";
+import { omitEdits } from "../../scenarios/engine/overrides/variants.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
-import { InputError } from "../../scenarios/inputs/parsing.ts";
+import { asObject, InputError, isObject, tryParseJson } from "../../scenarios/inputs/parsing.ts";
+import { writeControlValues } from "../../scenarios/scenario-file/control-values.ts";
+import { rewriteScenarioFile } from "../../scenarios/scenario-file/copy.ts";
 import { parseScenarioDocument } from "../../scenarios/scenario-file/document.ts";
-import { applyEdits } from "../../scenarios/scenario-file/edits.ts";
-import { networkPartition } from "../../sim/faults/cut.ts";
+import { formatExactDuration } from "../../sim/faults/fault-formatting.ts";
+import { readSchedule } from "../../sim/faults/read-schedule.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
 import { listOldDefaults } from "./old-defaults.ts";
 import { migrateScenarioText } from "./stored-names.ts";
 
-type FileParser = (text: string) => Promise<{ readonly scenario: Scenario }>;
+type Changes = Readonly<Record<string, string>>;
 
-/** Returns a request with the same meaning, and without `state.link`. */
+/** A link without a version and a seed was typed, and not written by a page. */
+const hasOldDefaults = ({ v, seed }: LabLink): boolean => v !== "3" && (v ?? seed) !== undefined;
+
+/** Up to 0.3.0, links had no `v`, and every run started in the same way. */
+const hasFixedStart = (link: LabLink): boolean =>
+  link.start === "fixed" || (link.v === undefined && hasOldDefaults(link));
+
+const fixedStart = {
+  "topology.placement": "fixed",
+  "topology.timerPhases": "fixed",
+  "topology.warmStart": "false",
+};
+
+/** Names the parts of a link that need a file to edit. */
+export const listLinkChanges = (link: LabLink): readonly string[] => [
+  ...["set", "lease", "faults", "cuts", "start"].filter((key) => link[key] !== undefined),
+  ...(hasOldDefaults(link) ? ["older defaults"] : []),
+];
+
+/**
+ * Returns the file with the link's faults, and the values that give its run if they are set.
+ *
+ * @param text the link's file, or that of the scenario that it names
+ * @param given the values of the link's `set`
+ */
 export async function convertLabLink(
-  request: LabRequest,
-  loadCatalogScenario: (state: LabState) => Promise<{ readonly scenario: Scenario }>,
-  parseFile: FileParser,
-): Promise<LabRequest> {
-  const { link, ...given } = request.state;
-  if (link === undefined) return request;
-  let state: LabState = { ...given, ...(given.file && { file: migrateScenarioText(given.file) }) };
-  let { edits } = request;
-  // Up to 0.3.0, links had no `v`, and every run started in the same way.
-  if (link.v === undefined && link.seed !== undefined) {
-    const changes = Object.entries(fixedStart).map(
-      ([key, value]) => [["topology", key], value] as const,
-    );
-    if (link.scenario !== undefined) state = { ...state, start: "fixed" };
-    if (link.file !== undefined) edits = [{ kind: "keys", changes }, ...edits];
-  }
-  if (link.cuts && state.faults === undefined) {
-    const { scenario } = await loadCatalogScenario(state);
-    const faults = [...scenario.faults, ...parseCuts(link.cuts, scenario)];
-    state = { ...state, faults: JSON.stringify(faults) };
-  }
-  // A link without a seed was typed, and not written by a page.
-  if (link.v === "3" || (link.v ?? link.seed) === undefined) return { state, edits };
-  if (state.file !== undefined)
-    edits = [{ kind: "keys", changes: await listFileDefaults(state.file, parseFile) }, ...edits];
-  if (state.scenario !== undefined)
-    state = withCatalogDefaults(state, (await loadCatalogScenario(state)).scenario);
-  return { state, edits };
-}
-
-function withCatalogDefaults(state: LabState, scenario: Scenario): LabState {
-  const values = new URLSearchParams(state.set);
-  const old = listOldDefaults(scenario, { changes: Object.fromEntries(values) });
-  // The playground can edit only the files with controls.
-  for (const [name, value] of Object.entries(old))
-    if (linkedValues.test(name) && (!isPath(name) || scenario.file?.controls))
-      values.set(name, value);
-  return values.size === 0 ? state : { ...state, set: String(values) };
-}
-
-/** Writes out the defaults of the releases up to 0.9.0. */
-async function listFileDefaults(
   text: string,
-  parseFile: FileParser,
-): Promise<readonly KeyChange[]> {
-  const { scenario } = await parseFile(text);
-  const edits = Object.entries(listOldDefaults(scenario, { changes: {} })).map(
-    ([name, value]) =>
-      [isPath(name) || name.includes(".") ? name : `settings.${name}`, value] as const,
+  link: LabLink,
+  given: Changes,
+  parse: (text: string, changes?: Changes) => Promise<Scenario>,
+): Promise<{ readonly text: string; readonly values: Changes }> {
+  let converted = hasOldDefaults(link) ? migrateScenarioText(text) : text;
+  let values = { ...given, ...(link.lease !== undefined && { leaderLease: link.lease }) };
+  const write = async (changes: Changes) => {
+    converted = writeControlValues(converted, await parse(converted, changes), changes);
+  };
+  if (hasFixedStart(link)) await write(fixedStart);
+  if (hasOldDefaults(link)) {
+    const scenario = await parse(converted, values);
+    await write(listOldDefaults(scenario, { changes: omitEdits(values, scenario) }));
+  }
+  if (link.faults !== undefined || link.cuts) {
+    const scenario = await parse(converted, values);
+    converted = replaceFaults(converted, scenario, link);
+    const replaced = scenario.file!.controls?.filter(({ targets }) =>
+      targets.some(({ name }) => isFaultPath(name)),
+    );
+    values = omit(values, (key) => replaced?.some(({ name }) => name === key));
+  }
+  return { text: converted, values };
+}
+
+const isFaultPath = (path: unknown): boolean => /^(cases\.\d+\.)?faults\b/.test(String(path));
+
+const omit = <Value>(
+  mapping: Readonly<Record<string, Value>>,
+  isOmitted: (key: string, value: Value) => unknown,
+) => Object.fromEntries(Object.entries(mapping).filter(([key, value]) => !isOmitted(key, value)));
+
+/** The link's faults replaced those of every case, and so left their controls without a target. */
+function replaceFaults(text: string, scenario: Scenario, link: LabLink): string {
+  const data = asObject(parseScenarioDocument(text, "").data);
+  const entries =
+    link.faults === undefined
+      ? [data.faults ?? [], parseCuts(link.cuts!, scenario)].flat()
+      : tryParseJson(link.faults);
+  if (!Array.isArray(entries)) throw new InputError("invalid faults: expected a JSON list");
+  if (link.faults !== undefined) readSchedule(entries);
+  const controls = omit(asObject(data.controls), (_, control) =>
+    [asObject(control).set].flat().some(isFaultPath),
   );
-  const { data } = applyEdits(parseScenarioDocument(text, ""), Object.fromEntries(edits));
-  // An edit reaches only two levels, so it replaces a list as a whole.
-  return edits.map(([path]): KeyChange => {
-    const [key = "", name] = path.split(".");
-    const value = Object(data)[key];
-    return name === undefined || Array.isArray(value) ? [[key], value] : [[key, name], value[name]];
+  const file = {
+    ...data,
+    faults: entries.map((entry) => addUnits(entry, scenario.duration)),
+    cases: (data.cases as unknown[] | undefined)?.map((each) =>
+      omit(asObject(each), (key) => key === "faults"),
+    ),
+    controls: Object.keys(controls).length > 0 ? controls : undefined,
+  };
+  return rewriteScenarioFile(
+    text,
+    omit(file, (_, value) => value === undefined),
+  );
+}
+
+/** A link had times in microseconds. A file's faults must end by the end of the workload. */
+function addUnits(entry: unknown, duration: Duration): unknown {
+  if (!isObject(entry)) return entry;
+  const times = ["at", "from", "until"].flatMap((key) => {
+    const time = entry[key];
+    if (typeof time !== "number") return [];
+    return [[key, formatExactDuration(Math.min(time, duration) as Duration).replace(/\s/, "")]];
   });
+  return { ...entry, ...Object.fromEntries(times) };
 }
 
 /** Links of 0.2.0 isolate zones for 4 s each, in addition to the scenario's faults: "a@4.8,b@10". */
@@ -89,8 +120,7 @@ function parseCuts(text: string, { topology }: Scenario) {
       throw new InputError(
         `invalid cuts "${part}": expected one of several zones (${zones.join(", ")}) and a time in seconds, such as ${zones[0]}@4.8`,
       );
-    const from = Math.round(Number(time) * 1e6) as Duration;
-    const groups = [[zone], zones.filter((each) => each !== zone)];
-    return networkPartition({ groups, from, until: (from + seconds(4)) as Duration });
+    const at = Math.round(Number(time) * 1e6);
+    return { at, partition: [zone, zones.filter((each) => each !== zone)], until: at + seconds(4) };
   });
 }

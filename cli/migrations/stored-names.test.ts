@@ -1,6 +1,7 @@
 import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
+import { parseScenario } from "../../scenarios/scenario-file/scenario-file.ts";
 import { createTestCli } from "../commands.test-helper.ts";
 import { caseAliases } from "./case-aliases.ts";
 import { convertLabLink } from "./lab-links.ts";
@@ -47,10 +48,10 @@ test("a limit on a name that is now rejected is converted in a run and in a link
   });
   t.is(run.inputs.text, limit("streamBacklogAtEnd"));
   t.deepEqual(Object.keys(run.changes), ["expect.metrics.streamBacklogAtEnd.max"]);
-  const request = { state: { file: limit("streamBacklogAge"), link: { v: "2" } }, edits: [] };
-  const parseFile = async () => ({ scenario: { cases: [] } as never });
-  const { state } = await convertLabLink(request as never, () => Promise.reject(), parseFile);
-  t.is(state.file, limit("streamBacklogAgeAtEnd"));
+  const file = `systems: [dynamodb]\ntable: {stream: new-image, function: batch=5}\n${limit("streamBacklogAge").replace("1", "1s")}`;
+  const parse = (text: string) => parseScenario(text);
+  const { text } = await convertLabLink(file, { v: "2" }, {}, parse);
+  t.regex(text, /streamBacklogAgeAtEnd: \{ ?max: 1/);
 });
 
 test("the cases of this version are not converted", (t) => {

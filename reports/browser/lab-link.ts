@@ -1,30 +1,29 @@
 /** Keeps the lab's state in the URL. */
 
-import { type LabState, labLimits } from "./lab-protocol.ts";
+import { maxFragmentLength, parseAddress, readFragment, updateAddress } from "./address.ts";
+import type { LabLink, LabState } from "./lab-protocol.ts";
 
-const stateKeys = ["scenario", "seed", "lease", "faults", "start", "set", "file"] as const;
-const knownKeys = [...stateKeys, "cuts", "time", "tab", "options", "v"];
-const maxLength = labLimits.linkCharacters;
-export const linkLimitText = `at most ${maxLength / 1_000},000 characters`;
+/** The worker writes all of these into the file. */
+const scenarioKeys = ["file", "scenario", "seed", "set", "lease", "faults", "cuts", "start"];
+const knownKeys = [...scenarioKeys, "time", "tab", "options", "v"];
+export const linkLimitText = `at most ${maxFragmentLength / 1_000},000 characters`;
 
-export interface LabLink {
-  readonly state: Partial<LabState>;
+interface ParsedLink {
+  /** Absent if the link only selects a tab or a time. */
+  readonly link: LabLink | undefined;
   /** The selected time in seconds. */
   readonly time: number | undefined;
 }
 
-/** Returns the link's state, or the reason why it is invalid. The worker checks the values. */
-export function readLabLink(): LabLink | string {
-  if (history.state) return { state: history.state, time: undefined };
-  const fragment = location.hash.slice(1);
-  if (fragment.length > maxLength) return `it is too long: expected ${linkLimitText}`;
+/** Returns the link's parameters, or the reason why it is invalid. The worker checks the values. */
+export function readLabLink(): ParsedLink | string {
   try {
-    decodeURIComponent(fragment);
+    decodeURIComponent(readFragment());
   } catch {
     return "it has an incomplete % escape, so it may have been cut off";
   }
-  const query = new URLSearchParams(fragment);
-  for (const key of query.keys()) {
+  const { anchor, values: query } = parseAddress();
+  for (const key of [...(anchor ? [anchor] : []), ...query.keys()]) {
     if (!knownKeys.includes(key))
       return `unknown parameter "${key.slice(0, 60)}": expected one of ${knownKeys.join(", ")}`;
     if (query.getAll(key).length > 1) return `it has ${key} twice`;
@@ -41,26 +40,23 @@ export function readLabLink(): LabLink | string {
   if (query.has("start") && query.get("start") !== "fixed")
     return `unknown start "${query.get("start")}": expected fixed`;
   if (!["2", "3"].includes(version)) return `unknown version "${version}": expected 3`;
-  const state = Object.fromEntries(
-    [...query].filter(([key]) => stateKeys.some((each) => each === key)),
-  );
   return {
-    state: { ...state, ...(Object.keys(state).length > 0 && { link }) },
+    link: scenarioKeys.some((key) => query.has(key)) ? link : undefined,
     time: time === undefined ? undefined : Number(time),
   };
 }
 
+export function isInAddress(state: LabState): boolean {
+  const { values } = parseAddress();
+  return scenarioKeys.every((key) => (values.get(key) ?? undefined) === (state as LabLink)[key]);
+}
+
 /**
  * Returns false if the state is too long for a link. Only the history entry then has the state.
- * @param isEdit adds a history entry, so that the Back button undoes the edit
+ * @param isEdit adds a history entry if the state is new, so that the Back button undoes the edit
  */
 export function writeLabLink(state: LabState, time: string, isEdit = false): boolean {
-  const tab = new URLSearchParams(location.hash.slice(1)).get("tab") === "plan" ? "tab=plan" : "";
-  const query = new URLSearchParams(tab);
-  for (const key of stateKeys) if (state[key] !== undefined) query.set(key, state[key]);
-  query.set("v", "3");
-  query.set("time", time);
-  const fits = String(query).length + "&tab=plan".length <= maxLength;
-  history[isEdit ? "pushState" : "replaceState"](fits ? null : state, "", `#${fits ? query : tab}`);
-  return fits;
+  const cleared = Object.fromEntries(scenarioKeys.map((key) => [key, undefined]));
+  const addsEntry = isEdit && !isInAddress(state);
+  return updateAddress({ ...cleared, ...state, v: 3, time }, { addsEntry });
 }

@@ -2,38 +2,22 @@
 
 import type { Chart } from "../viewer/chart.ts";
 
-/** The parameters of the URL. A state has a scenario file or a catalog scenario. */
-export interface LabState {
-  readonly seed: string;
-  /** The text of a scenario file. */
-  readonly file?: string;
-  readonly scenario?: string;
-  /** A catalog scenario with controls, whose copy becomes `file`. No link has it. */
-  readonly from?: string;
-  /** The values of the file's own controls, as a query string such as "shards=5&wcu=1000". */
-  readonly set?: string | undefined;
-  /** The leader lease of a catalog scenario. */
-  readonly lease?: string;
-  /** A JSON list of faults that replaces those of a catalog scenario. */
-  readonly faults?: string;
-  /** "fixed" runs a catalog scenario with `fixedStart`. A file has those keys in its text instead. */
-  readonly start?: string;
-  /** All parameters of the link that was followed. The worker converts and removes them. */
-  readonly link?: Readonly<Record<string, string>>;
-}
+/** The text of a scenario file. Only a built-in scenario that cannot be edited has no file. */
+export type LabState =
+  | { readonly file: string; readonly scenario?: undefined; readonly seed?: undefined }
+  | { readonly file?: undefined; readonly scenario: string; readonly seed: string };
 
-/** The settings and paths that a link to a catalog scenario may set besides its controls. */
-export const linkedValues =
-  /^(cases\.\d+\.)?(client\.(timeout|maxConnections)|(settings\.)?clockError|workload\.(items|reads))$/;
+/** The parameters of a link that was followed. The worker converts them to a state. */
+export type LabLink = Readonly<Record<string, string | undefined>>;
 
-/** The topology keys with which a run starts in the same way on every seed. */
-export const fixedStart = { placement: "fixed", timerPhases: "fixed", warmStart: false };
+/** The seed of a file without `seed`. */
+export const defaultLabSeed = 7;
 
 /** A new value for the key at this path. Without a value, the key is removed. */
 export type KeyChange = readonly [path: readonly string[], value?: unknown];
 
 /** An edit names a fault by its JSON text, because an earlier edit may have changed its index. */
-export type LabEdit =
+export type KeyEdit =
   | { readonly kind: "keys"; readonly changes: readonly KeyChange[] }
   | { readonly kind: "set"; readonly control: string; readonly value: string }
   | { readonly kind: "levels"; readonly reads: string; readonly writes: string }
@@ -41,10 +25,16 @@ export type LabEdit =
   | { readonly kind: "heal"; readonly entry: string; readonly at: number }
   | { readonly kind: "remove"; readonly entry: string };
 
-export interface LabRequest {
-  readonly state: LabState;
-  readonly edits: readonly LabEdit[];
-}
+export type LabEdit =
+  | KeyEdit
+  | { readonly kind: "seed"; readonly value: string }
+  /** Sets one of the file's own controls, or a setting. */
+  | { readonly kind: "value"; readonly name: string; readonly value: string };
+
+export type LabRequest = { readonly edits: readonly LabEdit[] } & (
+  | { readonly state: LabState; readonly link?: undefined }
+  | { readonly state?: undefined; readonly link: LabLink }
+);
 
 export interface LabControl {
   readonly value: string;
@@ -73,6 +63,9 @@ export interface NodeStatus {
 export interface LabView {
   /** The state after the edits. */
   readonly state: LabState;
+  readonly seed: string;
+  /** The name of the built-in scenario, if only its seed and its controls have changed. */
+  readonly builtIn: string | undefined;
   /** The controls that apply to this state, by name. */
   readonly controls: Readonly<Record<string, LabControl>>;
   /** The file's own controls, as escaped HTML. */
@@ -82,8 +75,6 @@ export interface LabView {
   /** The statuses of each node in time order, in the order of the diagram. */
   readonly nodes: readonly { readonly name: string; readonly statuses: readonly NodeStatus[] }[];
   readonly faults: readonly LabFault[];
-  /** The faults of a catalog scenario in the form of `LabState.faults`. */
-  readonly faultList?: string;
   readonly fingerprint: string;
   readonly replay: string;
   readonly headline: string;

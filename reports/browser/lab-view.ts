@@ -28,11 +28,16 @@ function showChoices(html: string): void {
     ?.focus({ preventScroll: true });
 }
 
-export function showControls({ state, controls, choices }: LabView): void {
+/** Hides the editor for a scenario that has no file. */
+export function showEditor(isShown: boolean): void {
+  for (const element of selectAll("[data-for-file]")) element.hidden = !isShown;
+}
+
+export function showControls(view: LabView): void {
+  const { controls, choices } = view;
   showChoices(choices);
-  getById<HTMLSelectElement>("lab-scenario").value = state.scenario ?? "";
   const seed = getById<HTMLInputElement>("lab-seed");
-  if (document.activeElement !== seed) seed.value = state.seed;
+  if (document.activeElement !== seed) seed.value = view.seed;
   for (const select of selectAll<HTMLSelectElement>("[data-control]")) {
     const { value = "", options = [], reason = "" } = controls[select.dataset.control!] ?? {};
     select.replaceChildren(...options.map(([option, label]) => new Option(label, option)));
@@ -42,12 +47,6 @@ export function showControls({ state, controls, choices }: LabView): void {
     select.nextElementSibling!.textContent = reason;
     select.parentElement!.hidden = select.hidden && reason === "";
   }
-  const hasFile = state.file !== undefined;
-  for (const element of selectAll("[data-for-file]")) element.hidden = !hasFile;
-  getById("lab-edit").hidden = !hasFile && choices === "";
-  const download = getById("lab-download");
-  download.hidden = !hasFile && state.faults === undefined;
-  download.textContent = `Download ${hasFile ? "lab.yaml" : "faults.json"}`;
 }
 
 /** Returns a function that puts the focus back after the lab has been drawn again. */
@@ -75,6 +74,8 @@ export function showView(view: LabView, time: number | undefined): void {
   mountInspector();
   mountViewer(document);
   showLanes(view);
+  getById("lab-step").textContent =
+    view.state.file === undefined ? "See the cluster" : "Break or heal the cluster";
   getById("lab-replay").textContent = view.replay;
   getById("lab-fingerprint").textContent = view.fingerprint;
   getById("lab-status").textContent = view.headline;
@@ -111,7 +112,9 @@ export function showTime(view: LabView): void {
     // A leader target always accepts faults, because leadership passes to another node.
     const acceptsFaults = active.length === 0 || element.closest(".lab-leaders") !== null;
     for (const button of selectAll(":scope > .lab-actions button", element))
-      button.hidden = button.dataset.action === "heal" ? active.length === 0 : !acceptsFaults;
+      button.hidden =
+        view.state.file === undefined ||
+        (button.dataset.action === "heal" ? active.length === 0 : !acceptsFaults);
     const node = view.nodes.find(({ name }) => name === place);
     const status = node?.statuses.findLast(({ from }) => from <= at);
     if (status === undefined) continue;

@@ -1,8 +1,7 @@
 /** Switches between the playground's tabs, and keeps the selected one in the URL as `tab`. */
 
+import { onAddressChange, parseAddress, updateAddress } from "./address.ts";
 import { getById, selectAll } from "./dom.ts";
-
-const readQuery = (): URLSearchParams => new URLSearchParams(location.hash.slice(1));
 
 /** @param onSelect receives the name of the tab that is shown, at first and after each change */
 export function enableTabs(onSelect?: (name: string) => void): void {
@@ -16,15 +15,12 @@ export function enableTabs(onSelect?: (name: string) => void): void {
     onSelect?.(selected.dataset.tab!);
   }
   function select(tab: HTMLElement): void {
-    const query = readQuery();
-    if (tab === tabs[0]) query.delete("tab");
-    else query.set("tab", tab.dataset.tab!);
-    history.replaceState(history.state, "", `#${query}`);
+    updateAddress({ tab: tab === tabs[0] ? undefined : tab.dataset.tab });
     tab.focus();
     show(tab);
   }
   function followUrl(): void {
-    const name = readQuery().get("tab");
+    const name = parseAddress().values.get("tab");
     show(tabs.find((tab) => tab.dataset.tab === name) ?? tabs[0]!);
   }
   for (const [index, tab] of tabs.entries()) {
@@ -36,6 +32,6 @@ export function enableTabs(onSelect?: (name: string) => void): void {
       select(tabs.at(target % tabs.length)!);
     });
   }
-  addEventListener("popstate", followUrl);
+  onAddressChange(followUrl);
   followUrl();
 }

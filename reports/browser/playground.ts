@@ -1,9 +1,12 @@
 /** The lab: the playground's tab for editing a scenario and injecting faults. A worker runs it. */
 
+import { onAddressChange } from "./address.ts";
 import { findEnclosing, getById, saveFile, selectAll } from "./dom.ts";
-import { linkLimitText, readLabLink, writeLabLink } from "./lab-link.ts";
+import { isInAddress, linkLimitText, readLabLink, writeLabLink } from "./lab-link.ts";
 import {
+  defaultLabSeed,
   type LabEdit,
+  type LabLink,
   type LabRequest,
   type LabState,
   type LabView,
@@ -14,6 +17,7 @@ import {
   laneMargins,
   listActiveFaults,
   showControls,
+  showEditor,
   showLanes,
   showTime,
   showView,
@@ -36,12 +40,29 @@ const getSelect = (name: string) => getById<HTMLSelectElement>(`lab-${name}`);
 const simulator = createWorkerClient<LabRequest, LabView>("lab");
 const fileReader = createWorkerClient<File, string>("read-scenario");
 const reportWriter = createWorkerClient<LabState, string>("report");
-const starter = { seed: "7", file: editor.defaultValue };
+const starter = { file: editor.defaultValue };
 
 /** The last successful result. */
 let view: LabView | undefined;
 /** The request that is running. A newer request repeats its edits. */
 let pendingRequest: LabRequest | undefined;
+/** The text that a built-in scenario last replaced, which "Your own" restores. */
+let ownText = starter.file;
+let isKeyHeld = false;
+
+/** The state is the editor's text, whether or not it has run. */
+const getState = (): LabState => (editor.hidden ? view!.state : { file: editor.value });
+const hasRun = (): boolean => getState().file === view?.state.file;
+
+const saveState = (isEdit: boolean) => writeLabLink(getState(), timeSlider.value, isEdit);
+
+/** The first typed character adds a history entry, and the others update it. */
+const saveTypedText = () => saveState(view !== undefined && isInAddress(view.state));
+
+function showText(text: string): void {
+  editor.value = text;
+  showEditor(true);
+}
 
 function showStatus(state: "running" | "done" | "failed", error = ""): void {
   panel.dataset.state = state;
@@ -49,12 +70,14 @@ function showStatus(state: "running" | "done" | "failed", error = ""): void {
   getById("lab-busy").hidden = state !== "running";
   getById("lab-error").hidden = error === "";
   getById("lab-error").textContent = error;
-  const isChanged = view !== undefined && state !== "running" && editor.value !== view.state.file;
+  const isChanged = view !== undefined && state !== "running" && !hasRun();
   getById("lab-file-note").textContent = isChanged ? error || "These edits have not run yet." : "";
   if (state === "running") return;
   pendingRequest = undefined;
   editor.readOnly = false;
-  if (view !== undefined) showControls(view);
+  if (view === undefined) return;
+  showControls(view);
+  getSelect("scenario").value = (hasRun() && view.builtIn) || "";
 }
 
 const linkErrorPrefix = "Cannot open this link: ";
@@ -74,23 +97,19 @@ async function run(request: LabRequest, options: RunOptions = {}): Promise<void>
   fileReader.cancel();
   pendingRequest = request;
   // The reply will replace the text, so typing now would be lost.
-  editor.readOnly = request.edits.length > 0;
+  editor.readOnly = request.edits.length > 0 || request.link?.scenario !== undefined;
+  const sentText = editor.value;
   showStatus("running");
   const reply = await simulator.run(request);
   if (reply === undefined) return;
   if (reply.error !== undefined) {
     if (earlierError) return showStatus("failed", reply.error);
-    fail((isLink ? linkErrorPrefix : "") + reply.error);
-    // An invalid file needs the editor, even if the last good run was of a catalog scenario.
-    if (request.state.file !== undefined)
-      for (const id of ["text", "run", "discard", "file-note"]) getById(`lab-${id}`).hidden = false;
-    return;
+    // The editor shows the link's file, and the error has a position in it.
+    const isLinkError = isLink && request.link?.file === undefined;
+    return fail((isLinkError ? linkErrorPrefix : "") + reply.error);
   }
-  const isEdit = !isLink && JSON.stringify(view?.state) !== JSON.stringify(reply.value.state);
   view = reply.value;
   clearSpread();
-  if (view.state.file !== undefined && view.state.file !== request.state.file)
-    editor.value = view.state.file;
   showView(view, time);
   getById("lab-share").textContent = "Copy link";
   if (earlierError)
@@ -98,7 +117,12 @@ async function run(request: LabRequest, options: RunOptions = {}): Promise<void>
       "failed",
       `${earlierError} The result below is that of the starter scenario.`,
     );
-  writeLabLink(view.state, timeSlider.value, isEdit);
+  if (editor.value === sentText) {
+    const { file = sentText } = view.state;
+    if (file !== sentText) editor.value = file;
+    showEditor(view.state.file !== undefined);
+  }
+  saveState(!isLink);
   showStatus("done");
 }
 
@@ -109,39 +133,38 @@ function fail(message: string): void {
   else showStatus("failed", `${error} The result below is that of the last good run.`);
 }
 
-/** Runs the current state with changes. Edits apply to the text in the editor, so none is lost. */
-function update(change: Partial<LabState>, ...newEdits: readonly LabEdit[]): void {
-  const base = pendingRequest ?? { state: view?.state ?? starter, edits: [] };
-  // An edited text may have other controls.
-  const isRewritten = base.state.file !== undefined && base.state.file !== editor.value;
-  let state: LabState = { ...base.state, ...(isRewritten && { set: undefined }), ...change };
-  if (state.scenario === undefined) state = { ...state, file: editor.value };
-  else if (newEdits.length > 0) {
-    // The diagram still shows another scenario.
-    if (view?.state.scenario !== state.scenario) return;
-    state = { ...state, faults: state.faults ?? view.faultList! };
-  }
+/** Edits apply to the text in the editor, so nothing that was typed is lost. */
+function update(...newEdits: readonly LabEdit[]): void {
+  const opensScenario = pendingRequest?.link?.scenario !== undefined;
+  // The diagram and the controls still show another scenario.
+  if (opensScenario && newEdits.some(({ kind }) => kind !== "seed")) return;
+  const isPending = opensScenario || pendingRequest?.link?.file === editor.value;
+  const source = isPending ? pendingRequest! : { state: getState() };
   // A double click must not add the same fault twice, so fault edits are keyed by their content.
   const edits = new Map(
-    [...base.edits, ...newEdits].map((edit, index) => [
-      edit.kind === "set" || edit.kind === "levels" ? index : JSON.stringify(edit),
+    [...(pendingRequest?.edits ?? []), ...newEdits].map((edit, index) => [
+      edit.kind === "add" || "entry" in edit ? JSON.stringify(edit) : index,
       edit,
     ]),
   );
-  void run({ state, edits: [...edits.values()] });
+  void run({ ...source, edits: [...edits.values()] });
+}
+
+function openLink(link: LabLink, options?: RunOptions): void {
+  if (link.scenario === undefined) showText(link.file ?? starter.file);
+  else if (!editor.hidden && !(hasRun() && view?.builtIn)) ownText = editor.value;
+  seedInput.value = link.seed ?? String(defaultLabSeed);
+  const file = link.scenario === undefined ? editor.value : undefined;
+  void run({ link: { ...link, file }, edits: [] }, options);
 }
 
 function followLink(): void {
-  const link = readLabLink();
-  if (typeof link === "string") return fail(linkErrorPrefix + link);
+  const parsed = readLabLink();
+  if (typeof parsed === "string") return fail(linkErrorPrefix + parsed);
+  const { link, time } = parsed;
   // A link to a tab alone leaves the lab as it is.
-  if (view !== undefined && Object.keys(link.state).length === 0)
-    return void writeLabLink(view.state, timeSlider.value);
-  const hasScenario = link.state.scenario !== undefined;
-  if (!hasScenario) editor.value = link.state.file ?? starter.file;
-  const state = { seed: starter.seed, ...link.state, ...(!hasScenario && { file: editor.value }) };
-  seedInput.value = state.seed;
-  void run({ state, edits: [] }, { time: link.time, isLink: true });
+  if (view !== undefined && link === undefined) saveState(false);
+  else openLink(link ?? {}, { time, isLink: true });
 }
 
 async function openFile(files: FileList): Promise<void> {
@@ -157,20 +180,24 @@ async function openFile(files: FileList): Promise<void> {
   const reply = await fileReader.run(file);
   if (reply === undefined) return;
   if (reply.error !== undefined) return fail(reply.error);
-  editor.value = reply.value;
-  runEditor();
+  runText(reply.value);
 }
 
-/** Runs the editor's text, even if a catalog scenario is selected. */
+/** Replaces the editor's text. The Back button restores the old one, even if the new one fails. */
+function runText(text: string): void {
+  showText(text);
+  saveState(true);
+  void run({ state: getState(), edits: [] });
+}
+
 function runEditor(): void {
-  if (!editor.readOnly)
-    void run({ state: { seed: seedInput.value, file: editor.value }, edits: [] });
+  if (!editor.readOnly) void run({ state: getState(), edits: [] });
 }
 
 function selectTime(): void {
   if (view === undefined) return;
   showTime(view);
-  if (panel.dataset.state === "done") writeLabLink(view.state, timeSlider.value);
+  if (pendingRequest === undefined) saveTypedText();
 }
 
 const onClick = (name: string, listener: (event: MouseEvent) => void): void =>
@@ -181,13 +208,13 @@ onClick("cluster", (event) => {
   if (action === undefined) return;
   const target = findEnclosing(event, "[data-place]")!.dataset.place!;
   const at = getSelectedTime();
-  if (action !== "heal") return update({}, { kind: "add", action, target, at });
+  if (action !== "heal") return update({ kind: "add", action, target, at });
   const active = listActiveFaults(view!, target);
-  update({}, ...active.map(({ entry }) => ({ kind: "heal" as const, entry, at })));
+  update(...active.map(({ entry }) => ({ kind: "heal" as const, entry, at })));
 });
 onClick("faults", (event) => {
   const entry = findEnclosing(event, "[data-entry]")?.dataset.entry;
-  if (entry !== undefined) update({}, { kind: "remove", entry });
+  if (entry !== undefined) update({ kind: "remove", entry });
 });
 onClick("lanes", ({ clientX }) => {
   const { left, width } = getById("lab-lanes").getBoundingClientRect();
@@ -210,24 +237,30 @@ panel.addEventListener("change", (event) => {
   const [reads, writes] = [getSelect("read-level"), getSelect("write-level")];
   // Until the reply arrives, these still list the levels of the previous database.
   if (control === "database") for (const level of [reads, writes]) level.disabled = true;
-  if (control === "lease") update({ lease: value });
-  else if (select !== reads && select !== writes) update({}, { kind: "set", control, value });
-  else update({}, { kind: "levels", reads: reads.value, writes: writes.value });
+  if (control === "lease") update({ kind: "value", name: "leaderLease", value });
+  else if (select !== reads && select !== writes) update({ kind: "set", control, value });
+  else update({ kind: "levels", reads: reads.value, writes: writes.value });
 });
-getById("lab-choices").addEventListener("change", () => {
-  const inputs = selectAll<HTMLInputElement>("#lab-choices :checked:not([data-default])");
-  const values = new URLSearchParams(inputs.map(({ dataset, value }) => [dataset.name!, value]));
-  update({ set: String(values) || undefined });
+getById("lab-choices").addEventListener("change", ({ target }) => {
+  const { dataset, value } = target as HTMLInputElement;
+  update({ kind: "value", name: dataset.name!, value });
+});
+onClick("presets", (event) => {
+  const topic = findEnclosing(event, "a");
+  if (topic === null || event.ctrlKey || event.metaKey || event.shiftKey) return;
+  // Following the link would remove the other tab's options from the address.
+  event.preventDefault();
+  openLink({ scenario: topic.textContent });
 });
 getSelect("scenario").addEventListener("change", () => {
   const scenario = getSelect("scenario").value;
-  const source = scenario === "" ? { file: editor.value } : { scenario };
-  void run({ state: { seed: seedInput.value, ...source }, edits: [] });
+  if (scenario === "") runText(ownText);
+  else openLink({ scenario });
 });
-seedInput.addEventListener("change", () => update({ seed: seedInput.value }));
+seedInput.addEventListener("change", () => update({ kind: "seed", value: seedInput.value }));
 onClick("next", () => {
   seedInput.value = String(Number(seedInput.value) + 1 || 1);
-  update({ seed: seedInput.value });
+  update({ kind: "seed", value: seedInput.value });
 });
 onClick("seeds", () => view && void toggleSpread(view.state));
 onClick("cancel", () => {
@@ -237,28 +270,26 @@ onClick("cancel", () => {
 
 editor.addEventListener("input", () => {
   getById("lab-file-note").textContent = "These edits have not run yet.";
+  getById("lab-share").textContent = "Copy link";
+  // Browsers limit how often the address may change.
+  if (!isKeyHeld) saveTypedText();
 });
-editor.addEventListener("keydown", ({ key, ctrlKey, metaKey }) => {
+for (const type of ["keyup", "blur"])
+  editor.addEventListener(type, () => {
+    if (isKeyHeld) saveTypedText();
+    isKeyHeld = false;
+  });
+addEventListener("beforeprint", () => {
+  getById("lab-printed-text").textContent = editor.value;
+});
+editor.addEventListener("keydown", ({ key, ctrlKey, metaKey, repeat }) => {
+  isKeyHeld = repeat;
   if (key === "Enter" && (ctrlKey || metaKey)) runEditor();
 });
-onClick("edit", async () => {
-  const { scenario: from, set } = view?.state ?? {};
-  if (from !== undefined) await run({ state: { seed: seedInput.value, from, set }, edits: [] });
-  editor.focus();
-});
+onClick("edit", () => editor.focus());
 onClick("run", runEditor);
-onClick("discard", () => {
-  editor.readOnly = false;
-  editor.value = view?.state.file ?? starter.file;
-  runEditor();
-});
-onClick("download", () => {
-  const faultList = view?.faultList;
-  saveFile(
-    faultList === undefined ? "lab.yaml" : "faults.json",
-    new Blob([faultList ?? editor.value]),
-  );
-});
+onClick("discard", () => runText(view?.state.file ?? starter.file));
+onClick("download", () => saveFile("lab.yaml", new Blob([editor.value])));
 onClick("report", async () => {
   if (view === undefined) return;
   getById("lab-report").textContent = "Writing report…";
@@ -270,7 +301,7 @@ onClick("report", async () => {
 });
 onClick("share", () => {
   if (view === undefined) return;
-  if (!writeLabLink(view.state, timeSlider.value))
+  if (!saveTypedText())
     return fail(`A link may have ${linkLimitText}: download the file to share it`);
   const show = (text: string) => (): void => {
     getById("lab-share").textContent = text;
@@ -296,8 +327,7 @@ enablePanels();
 addEventListener("panelopen", () => mountViewer(document));
 
 let isLinkRead = false;
-// Unlike hashchange, this also occurs between two states that are too long for a link.
-addEventListener("popstate", () => {
+onAddressChange(() => {
   isLinkRead = false;
 });
 enableTabs((tab) => {

@@ -23,7 +23,7 @@ export function writeControlValues(
   text: string,
   { name: fileName, file, cases }: Scenario,
   changes: Readonly<Record<string, string>>,
-  seed: number,
+  seed?: number,
 ): string {
   const document = parseScenarioDocument(text, fileName);
   const settings = cases.flatMap(listCaseSettings);
@@ -39,13 +39,19 @@ export function writeControlValues(
       ),
     );
     const shared = name.startsWith("client.") ? name : `settings.${name}`;
-    return [...own.map(({ path }) => path), ...(own.some((it) => it.isShared) ? [] : [shared])];
+    // A flag skips the systems that lack the setting, but a case rejects it.
+    const owners = cases.flatMap((each, index) =>
+      listCaseSettings(each).some((it) => hasName(it, name)) ? `cases.${index}.${shared}` : [],
+    );
+    const isPartial = file?.hasCases && owners.length > 0 && owners.length < cases.length;
+    const added = own.some((it) => it.isShared) ? [] : isPartial ? owners : [shared];
+    return [...own.map(({ path }) => path), ...added];
   }
   const edits = Object.entries(expandControls(changes, file?.controls)).flatMap(([name, value]) =>
     listPaths(name).map((path) => [path, value]),
   );
   const { data } = applyEdits(document, Object.fromEntries(edits));
-  return rewriteScenarioFile(text, { ...asObject(data), seed });
+  return rewriteScenarioFile(text, { ...asObject(data), ...(seed !== undefined && { seed }) });
 }
 
 /** Returns the edits that keep the settle time, which follows a setting in a file but not a flag. */

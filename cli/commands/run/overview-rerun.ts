@@ -6,17 +6,13 @@ import { renderOverviewPicture } from "../../../reports/overview/picture.ts";
 import { addCatalogEntry, type CatalogEntry } from "../../../scenarios/catalog/catalog-file.ts";
 import { mergeIdenticalCases } from "../../../scenarios/engine/overrides/merge-cases.ts";
 import type { ScenarioOrigin } from "../../../scenarios/engine/overrides/variants.ts";
-import { planRun, runScenario } from "../../../scenarios/engine/run.ts";
+import { runScenario } from "../../../scenarios/engine/run.ts";
 import { listAnswerCases } from "../../../scenarios/engine/runner/evaluate/answer.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
-import { InputError } from "../../../scenarios/inputs/parsing.ts";
-import {
-  listSettleTimes,
-  writeControlValues,
-} from "../../../scenarios/scenario-file/control-values.ts";
 import { copyScenarioFile } from "../../../scenarios/scenario-file/copy.ts";
 import { parseScenarioFile } from "../../../scenarios/scenario-file/scenario-file.ts";
 import { type RunParameters, replayCommand } from "../../run-store/replay-command.ts";
+import { writeSameRun } from "./same-run-file.ts";
 
 type Changes = RunParameters["changes"];
 
@@ -77,16 +73,8 @@ async function createChangedFile(
     parameters: { seed },
   } = source;
   const name = catalog ? `${file.name}.yaml` : file.name.replace(/^.*[/\\]/s, "");
-  const hash = (each: Scenario, settings: Changes = {}) =>
-    planRun(each, { seed, settings, mode: "fast", record: false }).configHash;
-  try {
-    for (const values of [changes, { ...changes, ...listSettleTimes(scenario) }]) {
-      const text = writeControlValues(file.text, scenario, values, seed);
-      if (hash(await parseSource(source, text)) === hash(scenario, changes))
-        return { file: { name, text: copyScenarioFile(text) } };
-    }
-  } catch (error) {
-    if (!(error instanceof InputError)) throw error;
-  }
+  const parse = (text: string) => parseSource(source, text);
+  const text = await writeSameRun(file.text, scenario, changes, parse, seed);
+  if (text !== undefined) return { file: { name, text: copyScenarioFile(text) } };
   return { file: { name, text: copyScenarioFile(file.text) }, isFileOriginal: true };
 }

@@ -13,9 +13,7 @@ import {
   toFileName,
 } from "../../../reports/site/site-model.ts";
 import { runScenario } from "../../../scenarios/engine/run.ts";
-import { copyScenarioFile } from "../../../scenarios/scenario-file/copy.ts";
 import { findScenario } from "../../catalog/catalog.ts";
-import { readCatalogText } from "../../catalog/catalog-files.ts";
 import { scratchFile } from "../../files/scratch-file.ts";
 import { replaceFile } from "../../files/write-file.ts";
 import type { TaskRunner } from "../../parallel/task-list.ts";
@@ -24,7 +22,6 @@ import type { Io } from "../../terminal/io.ts";
 import { formatCompareReplay, readComparison } from "../compare/request.ts";
 import { compareWithSeed } from "../compare/tasks.ts";
 import type { PlannedPage } from "./page-plan.ts";
-import { canOpenInLab } from "./playground/lab-file.ts";
 
 export interface PageTasks {
   readonly folder: string;
@@ -55,14 +52,6 @@ const createPageOptions = ({ hasPlayground }: PageTasks, playgroundLink?: string
   navigation: renderSiteNavigation({ current: "scenarios", hasPlayground, playgroundLink }),
 });
 
-/** Opens the scenario's file in the editor, unless it has none or is too large for the lab. */
-async function linkPlayground(io: Io, name: string, seed: number): Promise<string> {
-  const text = await readCatalogText(io, name);
-  return text !== undefined && canOpenInLab(text)
-    ? getPlaygroundLink(copyScenarioFile(text), seed, "file")
-    : getPlaygroundLink(name, seed);
-}
-
 async function writeComparison(
   io: Io,
   tasks: PageTasks,
@@ -91,7 +80,7 @@ async function writeReport(
     const { recording } = runScenario(found, { ...options, testsCauses: "shown" });
     const html = renderReport(
       recording,
-      createPageOptions(tasks, await linkPlayground(io, scenario, seed)),
+      createPageOptions(tasks, getPlaygroundLink(scenario, seed)),
     );
     for (const name of names) replaceFile(join(folder, toFileName(name)), [html]);
     return { run: createRunExcerpt(recording, names[0]!, isEmbedded) };

@@ -1,59 +1,64 @@
-/** Applies the lab's faults and controls to a scenario of the catalog. */
+/** The built-in scenarios, as the lab opens them. */
 
-import {
-  type LabEdit,
-  type LabState,
-  linkedValues,
-} from "../../../../reports/browser/lab-protocol.ts";
 import { resolveScenarioAlias } from "../../../../scenarios/catalog/aliases.ts";
-import { editScenario } from "../../../../scenarios/engine/overrides/edit-scenario.ts";
-import { replaceFaults } from "../../../../scenarios/engine/overrides/fault-replacement.ts";
+import { findChoice } from "../../../../scenarios/engine/overrides/controls.ts";
 import type { Scenario } from "../../../../scenarios/engine/scenario.ts";
-import { InputError, tryParseJson } from "../../../../scenarios/inputs/parsing.ts";
+import { InputError, isObject } from "../../../../scenarios/inputs/parsing.ts";
+import { writeControlValues } from "../../../../scenarios/scenario-file/control-values.ts";
 import { copyScenarioFile } from "../../../../scenarios/scenario-file/copy.ts";
-import { readSchedule } from "../../../../sim/faults/read-schedule.ts";
+import { parseScenarioDocument } from "../../../../scenarios/scenario-file/document.ts";
+import { parseScenarioFile } from "../../../../scenarios/scenario-file/scenario-file.ts";
 import { didYouMean } from "../../../../sim/parts/text/nearest.ts";
-import { editFaultList } from "./lab-edits.ts";
-import { rejectUnknownControls } from "./lab-file.ts";
+import type { LabFile } from "./lab-file.ts";
 
-export type Catalog = Readonly<Record<string, () => Promise<CatalogModule>>>;
+/** A scenario has no `text` if it is written in code, or if its file is too large for the lab. */
+type CatalogEntry =
+  | { readonly question: string; readonly text: string }
+  | { readonly load: () => Promise<{ readonly default: Scenario }> };
 
-interface CatalogModule {
-  readonly default: Scenario;
-  /** The playground has only the text of the files with controls. */
-  readonly text?: string;
-}
+export type Catalog = Readonly<Record<string, CatalogEntry>>;
 
-export const copyCatalogFile = async (catalog: Catalog, name: string): Promise<string> =>
-  copyScenarioFile((await catalog[name]!()).text!);
-
-export interface CatalogChoice {
-  readonly scenario: Scenario;
-  readonly state: LabState;
-  /** The faults that replace the scenario's own, if there are any. */
-  readonly entries?: readonly unknown[];
-}
-
-export async function loadCatalogScenario(
-  catalog: Catalog,
-  labState: LabState,
-  edits: readonly LabEdit[],
-  values: Readonly<Record<string, string>>,
-): Promise<CatalogChoice> {
-  const name = resolveScenarioAlias(labState.scenario!);
+export function findCatalogEntry(catalog: Catalog, requested: string) {
+  const name = resolveScenarioAlias(requested);
   if (!Object.hasOwn(catalog, name))
     throw new InputError(`unknown scenario "${name}"${didYouMean(name, Object.keys(catalog))}`);
-  const listed = (await catalog[name]!()).default;
-  rejectUnknownControls(
-    listed,
-    Object.fromEntries(Object.entries(values).filter(([each]) => !linkedValues.test(each))),
-  );
-  const scenario = await editScenario(listed, values);
-  const state = { ...labState, scenario: name };
-  if (state.faults === undefined) return { scenario, state };
-  const faults = edits.length === 0 ? state.faults : editFaultList(state.faults, edits);
-  const entries = tryParseJson(faults);
-  if (!Array.isArray(entries)) throw new InputError("invalid faults: expected a JSON list");
-  const specs = readSchedule(entries);
-  return { scenario: replaceFaults(scenario, specs), state: { ...state, faults }, entries };
+  return { name, ...catalog[name]! };
 }
+
+/**
+ * Finds the built-in scenario from which a file differs only in its seed and the values of its
+ * controls. The scenario's answer, which its copy omits, describes those setups and no others.
+ */
+export async function findOriginal(catalog: Catalog, file: LabFile) {
+  for (const [name, entry] of Object.entries(catalog)) {
+    if (!("text" in entry) || entry.question !== file.scenario.question) continue;
+    const parse = async (values = {}) =>
+      (await parseScenarioFile(entry.text, { name }, values)).scenario;
+    const original = await parse();
+    const values = readListedValues(file.scenario, original);
+    const normalize = (text: string, scenario: Scenario) =>
+      formatSorted(writeControlValues(text, scenario, values, 0));
+    const copy = normalize(copyScenarioFile(entry.text), original);
+    if (normalize(file.text, file.scenario) !== copy) continue;
+    return { name, answer: (await parse(values)).answer };
+  }
+  return undefined;
+}
+
+/** Returns the file's value of each control, if the original's control lists that value. */
+function readListedValues({ file }: Scenario, original: Scenario): Record<string, string> {
+  return Object.fromEntries(
+    (file!.controls ?? []).flatMap(({ name, default: value }) => {
+      const listed = original.file!.controls?.find((each) => each.name === name);
+      const choice = listed && findChoice(listed, value);
+      return choice ? [[name, choice.value]] : [];
+    }),
+  );
+}
+
+const formatSorted = (text: string): string =>
+  JSON.stringify(parseScenarioDocument(text, "").data, (_, value) =>
+    isObject(value)
+      ? Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1))
+      : value,
+  );

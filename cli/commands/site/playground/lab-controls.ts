@@ -110,10 +110,9 @@ function listLevelControls({ scenario }: LabFile, name: string, nodes: number): 
   };
 }
 
-export const leaseSetting = "leaderLease";
-
-export function listCatalogControls({ settings }: CaseResult): Controls {
-  const lease = settings.find(({ name }) => name === leaseSetting)?.value;
-  const lengths = ["250ms", "500ms", "1s", "2s", "3s", "4s", "6s", "8s"];
-  return lease === undefined ? {} : { lease: createControl(lease, lengths) };
+/** A file's own controls replace this one, because one of them may set the lease. */
+export function listLeaseControl({ scenario }: LabFile, { settings }: CaseResult): Controls {
+  const lease = settings.find(({ name }) => name === "leaderLease")?.value;
+  if (lease === undefined || scenario.file!.controls) return {};
+  return { lease: createControl(lease, ["250ms", "500ms", "1s", "2s", "3s", "4s", "6s", "8s"]) };
 }

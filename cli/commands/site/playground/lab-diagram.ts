@@ -80,10 +80,13 @@ export function renderCluster(
   return markup`${renderLeaders(assembled, partitions)}${regions.length > 0 ? areas : markup`<div class="lab-zones">${renderZones(nodes, false)}</div>`}`;
 }
 
-export const renderFaultList = (faults: readonly ListedFault[]): Markup =>
-  faults.length === 0
+const renderRemoveButton = ({ entry, text }: ListedFault): Markup =>
+  markup`<button type="button" data-entry="${entry}" aria-label="Remove: ${text}" title="Remove this fault">✕</button>`;
+
+export const renderFaultList = (faults: readonly ListedFault[], isEditable: boolean): Markup =>
+  faults.length === 0 && isEditable
     ? markup`<li class="soft">No faults yet. Click Crash, Pause, Isolate or Partition to start one at the selected time.</li>`
     : markup`${faults.map(
-        ({ entry, text }) =>
-          markup`<li class="lab-fault">${text}<button type="button" data-entry="${entry}" aria-label="Remove: ${text}" title="Remove this fault">✕</button></li>`,
+        (fault) =>
+          markup`<li class="lab-fault"><span>${fault.text}</span>${isEditable && renderRemoveButton(fault)}</li>`,
       )}`;

@@ -9,7 +9,7 @@ import {
   stringify,
   type YAMLMap,
 } from "yaml";
-import type { KeyChange, LabEdit } from "../../../../reports/browser/lab-protocol.ts";
+import type { KeyChange, KeyEdit } from "../../../../reports/browser/lab-protocol.ts";
 import { InputError, tryParseJson } from "../../../../scenarios/inputs/parsing.ts";
 import { findListedSystem } from "../../../../scenarios/systems/registry/databases.ts";
 import { readFaults } from "../../../../sim/faults/read-schedule.ts";
@@ -17,7 +17,7 @@ import type { Duration } from "../../../../sim/kernel/time.ts";
 import { formatDuration } from "../../../../sim/parts/text/duration-text.ts";
 
 /** @param text a valid scenario file */
-export function editScenarioText(text: string, edits: readonly LabEdit[]): string {
+export function editScenarioText(text: string, edits: readonly KeyEdit[]): string {
   const json = tryParseJson(text);
   const yaml = json === undefined ? text.replaceAll("\u00a0", " ") : stringify(json);
   const document = parseDocument(yaml, { merge: true });
@@ -25,10 +25,7 @@ export function editScenarioText(text: string, edits: readonly LabEdit[]): strin
   return document.toString({ lineWidth: 0, flowCollectionPadding: false });
 }
 
-export const editFaultList = (list: string, edits: readonly LabEdit[]): string =>
-  JSON.stringify(parseDocument(editScenarioText(`{"faults":${list}}`, edits)).toJS().faults ?? []);
-
-function applyEdit(document: Document, edit: LabEdit): void {
+function applyEdit(document: Document, edit: KeyEdit): void {
   if (edit.kind === "keys") applyChanges(document, edit.changes);
   else if (edit.kind === "levels") setLevels(document, edit.reads, edit.writes);
   else if (edit.kind !== "set") editFaults(document, edit);
@@ -112,7 +109,7 @@ const formatTime = (at: number): string => formatDuration(at as Duration);
 
 function editFaults(
   document: Document,
-  edit: Exclude<LabEdit, { kind: "set" | "levels" | "keys" }>,
+  edit: Exclude<KeyEdit, { kind: "set" | "levels" | "keys" }>,
 ): void {
   // The lab shows the first case, whose own faults replace those of the file.
   const isInFirstCase = document.hasIn(["cases", 0, "faults"]);

@@ -1,6 +1,6 @@
 /** The playground controls that add a GSI or a hot key. Each changes several scenario keys. */
 
-import type { KeyChange, LabControl, LabEdit } from "../../../../reports/browser/lab-protocol.ts";
+import type { KeyChange, KeyEdit, LabControl } from "../../../../reports/browser/lab-protocol.ts";
 import { isObject } from "../../../../scenarios/inputs/parsing.ts";
 import type { FileSetup } from "../../../../scenarios/scenario-file/file-setup.ts";
 import { findListedSystem } from "../../../../scenarios/systems/registry/databases.ts";
@@ -11,7 +11,7 @@ import { countText } from "../../../../sim/parts/text/number-text.ts";
 import type { LabFile } from "./lab-file.ts";
 
 /** Expands an edit of the GSI or hot key control into key changes. Other edits are unchanged. */
-export function expandEdit(edit: LabEdit, file: LabFile): LabEdit {
+export function expandEdit(edit: KeyEdit, file: LabFile): KeyEdit {
   if (edit.kind !== "set") return edit;
   if (edit.control === "index")
     return { kind: "keys", changes: listIndexChanges(file, edit.value !== "") };

@@ -1,16 +1,22 @@
 /** Parses the lab's scenario file with the command line's reader, within the lab's limits. */
 
 import { labLimits } from "../../../../reports/browser/lab-protocol.ts";
-import { editScenario } from "../../../../scenarios/engine/overrides/edit-scenario.ts";
+import { findSettingName } from "../../../../scenarios/engine/overrides/setting-names.ts";
+import { isPath } from "../../../../scenarios/engine/overrides/variants.ts";
 import { probePlacements } from "../../../../scenarios/engine/placement.ts";
 import type { Scenario } from "../../../../scenarios/engine/scenario.ts";
 import { InputError, isObject } from "../../../../scenarios/inputs/parsing.ts";
+import { listCaseSettings } from "../../../../scenarios/scenario-file/controls.ts";
 import { parseScenarioDocument } from "../../../../scenarios/scenario-file/document.ts";
 import { Entry } from "../../../../scenarios/scenario-file/entry.ts";
 import type { FileSetup } from "../../../../scenarios/scenario-file/file-setup.ts";
-import { parseScenario } from "../../../../scenarios/scenario-file/scenario-file.ts";
+import {
+  parseScenario,
+  parseScenarioFile,
+} from "../../../../scenarios/scenario-file/scenario-file.ts";
 import { openSource } from "../../../../scenarios/scenario-file/scenario-reader.ts";
 import { minutes } from "../../../../sim/kernel/time.ts";
+import { hasName } from "../../../../sim/parts/settings/setting.ts";
 import { formatDuration } from "../../../../sim/parts/text/duration-text.ts";
 import { didYouMean } from "../../../../sim/parts/text/nearest.ts";
 import { countText } from "../../../../sim/parts/text/number-text.ts";
@@ -20,6 +26,7 @@ type ControlValues = Readonly<Record<string, string>>;
 const labFileName = "lab.yaml";
 
 export interface LabFile {
+  readonly text: string;
   readonly scenario: Scenario;
   /** That of the first case, if the file has cases. */
   readonly setup: FileSetup;
@@ -34,21 +41,26 @@ export async function parseLabFile(text: string): Promise<LabFile> {
   const onNote = (note: string) => notes.push(note);
   const scenario = await parseScenario(text, { name: labFileName, onNote });
   probePlacements(scenario);
-  return { scenario, setup: setup!, notes };
+  return { text, scenario, setup: setup!, notes };
 }
 
-/** Returns the file's scenario with other values of its controls. */
-export async function setControls({ scenario }: LabFile, text: string, values: ControlValues) {
-  rejectUnknownControls(scenario, values);
-  if (Object.keys(values).length > 0) readLabSetups(text, values);
-  return editScenario(scenario, values);
+/** Returns the file's scenario as `--set` changes it. */
+export async function parseChangedFile(text: string, values: ControlValues = {}) {
+  readLabSetups(text, values);
+  const { scenario } = await parseScenarioFile(text, { name: labFileName }, values);
+  rejectUnknownNames(scenario, Object.keys(values));
+  return scenario;
 }
 
-export function rejectUnknownControls({ file }: Scenario, values: ControlValues): void {
-  const names = file?.controls?.map(({ name }) => name) ?? [];
-  const unknown = Object.keys(values).find((name) => !names.includes(name));
+function rejectUnknownNames({ file, cases }: Scenario, names: readonly string[]): void {
+  const controls = file!.controls?.map(({ name }) => name) ?? [];
+  const isSetting = (name: string) =>
+    cases.flatMap(listCaseSettings).some((each) => hasName(each, findSettingName(cases, name)));
+  const unknown = names.find(
+    (name) => !controls.includes(name) && !isPath(name) && !isSetting(name),
+  );
   if (unknown === undefined) return;
-  const hint = names.length > 0 ? didYouMean(unknown, names) : ": the scenario has no controls";
+  const hint = controls.length > 0 ? didYouMean(unknown, controls) : ": the file has no controls";
   throw new InputError(`unknown control "${unknown}"${hint}`);
 }
 

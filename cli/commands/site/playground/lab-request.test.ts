@@ -1,18 +1,16 @@
 import test from "ava";
 import { parse } from "yaml";
-import type { LabEdit, LabState, LabView } from "../../../../reports/browser/lab-protocol.ts";
+import type { LabEdit, LabLink, LabView } from "../../../../reports/browser/lab-protocol.ts";
 import { copyScenarioFile } from "../../../../scenarios/scenario-file/copy.ts";
 import { readCatalogText } from "../../../catalog/catalog-files.ts";
+import { loadTestCatalog } from "./lab-catalog.test-helper.ts";
 import { editScenarioText } from "./lab-edits.ts";
-import { runLabRequest, runLabSeeds } from "./lab-request.ts";
+import { runLabRequest } from "./lab-request.ts";
 import { renderLabTab } from "./lab-tab.ts";
 import { playgroundPage } from "./page.ts";
 
-const catalog = {
-  "leader-crash": () => import("../../../../scenarios/catalog/generated/leader-crash.generated.ts"),
-};
-const run = (state: Partial<LabState>, ...edits: readonly LabEdit[]): Promise<LabView> =>
-  runLabRequest({ state: { seed: "1", ...state }, edits }, catalog);
+const run = async (link: LabLink, ...edits: readonly LabEdit[]): Promise<LabView> =>
+  runLabRequest({ link: { v: "3", seed: "1", ...link }, edits }, await loadTestCatalog());
 const smallFile = (system: string) => `systems: [${system}]\nworkload: {rate: 2/s}\nduration: 8s\n`;
 const listChoices = ({ controls }: LabView, name: string) =>
   controls[name]?.options.map(([value]) => value);
@@ -110,8 +108,8 @@ for (const [state, message] of [
   [{ file: system, seed: "-1" }, /the seed is "-1"/],
   [{ scenario: "leader-crush" }, /did you mean leader-crash/],
   [{ scenario: "constructor" }, /unknown scenario/],
-  [{ scenario: "leader-crash", link: { cuts: "x@1" } }, /invalid cuts "x@1"/],
-  [{ scenario: "leader-crash", link: { cuts: "a@soon" } }, /invalid cuts "a@soon"/],
+  [{ scenario: "leader-crash", cuts: "x@1" }, /invalid cuts "x@1"/],
+  [{ scenario: "leader-crash", cuts: "a@soon" }, /invalid cuts "a@soon"/],
   [{ scenario: "leader-crash", faults: "{" }, /expected a JSON list/],
   [{ scenario: "leader-crash", lease: "long" }, /leaderLease/],
 ] as const) {
@@ -177,22 +175,17 @@ controls:
 
 test("a control changes the run, and is removed with the fault that it sets [slow]", async (t) => {
   const state = { file: withControls, set: "down=4s&rate=1/s" };
-  const { faults, replay, choices } = await run(state);
+  const { faults, state: opened, choices } = await run(state);
   t.is(faults[0]!.until, 5_000_000);
-  t.regex(replay, /--set down=4s --set rate=1\/s$/);
-  t.regex(choices, /value="4s" checked/);
+  t.like(parse(opened.file!), { workload: { rate: "1/s" }, faults: [{ for: "4s" }] });
+  t.regex(choices, /value="4s"[^>]* checked/);
   const healed = await run(state, { kind: "heal", entry: faults[0]!.entry, at: 4_000_000 });
   t.is(healed.faults[0]!.until, 4_000_000);
-  t.regex(healed.replay, /--seed 1 --set rate=1\/s$/);
+  t.is(parse(healed.state.file!).workload.rate, "1/s");
   t.notRegex(healed.choices, /down/);
   for (const [set, message] of [
     ["rat=1/s", /unknown control "rat": did you mean rate/],
     ["rate=50000/s", /at most 100,000/],
   ] as const)
     await t.throwsAsync(run({ ...state, set }), { message });
-});
-
-test("the spread of seeds has the values of the controls [slow]", async (t) => {
-  const html = await runLabSeeds({ seed: "1", file: withControls, set: "rate=1/s" }, catalog);
-  t.regex(html, /--set rate=1\/s/);
 });

@@ -20,7 +20,8 @@ test.serial(
       const original = await getFingerprint();
       await page.press("#lab-choices fieldset:first-child :checked", "ArrowRight");
       await waitForChange(original);
-      t.is(await page.locator("#lab-choices :focus:checked:not([data-default])").count(), 1);
+      t.is(await page.locator("#lab-choices :focus:checked").count(), 1);
+      t.is(await page.inputValue("#lab-scenario"), name);
       const changed = await getFingerprint();
       await page.click("#lab-edit");
       await page.locator("#lab-text:focus").waitFor({ timeout: 300_000 });
@@ -52,7 +53,7 @@ test.serial(
     };
     t.true(await isOnFirstScreen("#lab-presets"));
     t.true(await isOnFirstScreen("#lab-answer .outcome"));
-    t.is(await page.locator(".lab-controls select:visible").count(), 2);
+    t.is(await page.locator(".lab-controls select:visible").count(), 3);
     await page.getByRole("link", { name: "gsi-lag" }).click();
     await page.locator("#lab-fingerprint", { hasNotText: first }).waitFor({ timeout: 300_000 });
     t.true(await isOnFirstScreen("#lab-answer .outcome"));

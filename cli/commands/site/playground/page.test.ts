@@ -95,7 +95,10 @@ test.serial("a released link keeps its fingerprint [needs chromium]", async (t) 
   const { fingerprint } = runScenario(scenario, options).recording.result;
   t.is(await getFingerprint(), fingerprint);
   // The address now has the converted link.
-  t.regex(page.url(), /&faults=.*&start=fixed&set=client.timeout.*&v=3&/);
+  t.deepEqual(
+    [...new URLSearchParams(new URL(page.url()).hash.slice(1)).keys()],
+    ["file", "v", "time"],
+  );
   await page.reload();
   t.is(await getFingerprint(), fingerprint);
   await click(6, "Heal zone b");
@@ -148,11 +151,14 @@ test.serial(
       ["#tab=other", /unknown tab/],
       ["#lease=1s", /lease needs a scenario/],
       ["#file=%E0", /incomplete % escape/],
-      [`#file=${"x".repeat(16_000)}`, /at most 16,000 characters/],
+      ["#no-such-section", /unknown parameter "no-such-section"/],
       [linkTo(smallFile.replace("5/s", "50000/s")), /at most 100,000/],
     ] as const)
       t.regex((await follow(link))!, message);
     t.is(await page.textContent("#lab-fingerprint"), first);
+    await page.fill("#lab-text", `${smallFile}# ${"x".repeat(16_000)}`);
+    await page.click("#lab-share");
+    t.regex((await settle(page))!, /at most 16,000 characters/);
     assertQuiet();
   },
 );

@@ -49,13 +49,16 @@ export function clipSeries(series: Series, { from, until }: Span): Series {
   };
 }
 
+/** Drops the rounding error of the sum, which could take a total such as 100 % past a tick. */
+const addValues = (values: readonly number[]): number => Number(sum(values).toPrecision(12));
+
 /** Returns the running totals of the areas, tallest first, so that each is painted over the last. */
 function stackAreas(areas: readonly Series[]): Series[] {
   const times = [...new Set(areas.flatMap((area) => area.times))].sort((a, b) => a - b);
   const stacked = areas.map((area, index) => {
     const layers = areas.slice(0, index + 1);
     const values = times.map((time) =>
-      getValueAt(area, time) ? sum(layers.map((layer) => getValueAt(layer, time) ?? 0)) : 0,
+      getValueAt(area, time) ? addValues(layers.map((layer) => getValueAt(layer, time) ?? 0)) : 0,
     );
     return { ...area, times, values };
   });

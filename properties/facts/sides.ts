@@ -1,26 +1,24 @@
 /** Measures what the clients on each side of a network partition were served. */
 
-import type { History, Operation } from "../../sim/client/history.ts";
+import type { History } from "../../sim/client/history.ts";
 import { Gaps, getLength, maxSilence, selectConnected } from "../../sim/client/outage.ts";
 import type { Attempt } from "../../sim/client/outage-attempts.ts";
 import { minOutage } from "../../sim/client/outage-attempts.ts";
 import { classifyFailure, isServed, mayWrite } from "../../sim/client/request-classes.ts";
-import {
-  groupAttemptsByRequest,
-  type SentRequest,
-  selectDuringPartitions,
-} from "../../sim/client/request-latency.ts";
-import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { overlaps, type Period } from "../history-analysis/periods.ts";
-import { getShortestOutage, listOutages } from "../metrics/outage-list.ts";
+import { listOutages } from "../metrics/outage-list.ts";
 import { joinRelapses, toPartial } from "../metrics/outages.ts";
-import { quantile } from "../metrics/quantile.ts";
-import { listWorkloadOperations } from "../metrics/workload-operations.ts";
 import type { NetworkSide } from "../results/client-impact.ts";
 import type { Measures } from "../results/measure.ts";
 import type { SideFacts } from "../results/table-facts.ts";
-
-type Side = Pick<NetworkSide, "zones" | "regions" | "clients" | "partitions">;
+import {
+  createUnsupportedTest,
+  findLatency,
+  listDividedSides,
+  locateSide,
+  type Side,
+  selectSideRequests,
+} from "./side-requests.ts";
 
 /** Returns an entry for each side with clients. The repetitions of a network partition share theirs. */
 export function summarizeSides(
@@ -28,65 +26,20 @@ export function summarizeSides(
   sides: readonly NetworkSide[],
   loadEnds: number,
 ): readonly SideFacts[] {
-  const divisions = groupBy(sides[0]?.partitions.keys() ?? [], (index) =>
-    sides.map(({ partitions: { [index]: each } }) => `${each!.group} ${each!.position}`).join(),
-  );
   let gaps: readonly Gaps[] | undefined;
-  return [...divisions.values()].flatMap((indexes) => {
-    const own = joinSides(sides, indexes).filter(({ clients }) => clients.length > 0);
-    if (own.length < 2) return [];
+  return listDividedSides(sides).map((side) => {
     gaps ??= [new Gaps(history, 0, loadEnds), new Gaps(history, 0, loadEnds, "read")];
-    const periods = own[0]!.partitions.map(({ from, until }) => ({ from, until }));
-    return own.map((side) => ({
-      ...(divisions.size > 1 && { periods }),
-      ...summarizeSide(history, side, gaps!),
-    }));
+    const periods = side.partitions.map(({ from, until }) => ({ from, until }));
+    return {
+      ...(periods.length < sides[0]!.partitions.length && { periods }),
+      ...summarizeSide(history, side, gaps),
+    };
   });
-}
-
-/** Joins the sides that the network partitions with these indexes did not separate. */
-function joinSides(sides: readonly NetworkSide[], indexes: readonly number[]): readonly Side[] {
-  const select = ({ partitions }: NetworkSide) => indexes.map((index) => partitions[index]!);
-  const isIsolatedMeanwhile = (side: NetworkSide) =>
-    select(side)[0]!.position !== "minority" &&
-    side.partitions.some(
-      (other) => other.position === "minority" && select(side).some((it) => overlaps(it, other)),
-    );
-  const groups = groupBy(sides, (side) =>
-    isIsolatedMeanwhile(side) ? undefined : select(side)[0]!.group,
-  );
-  return [...groups.values()].map((members) => ({
-    zones: members.flatMap(({ zones }) => zones),
-    ...(members.every(({ regions }) => regions) && {
-      regions: members.flatMap((it) => it.regions!),
-    }),
-    clients: members.flatMap(({ clients }) => clients),
-    partitions: select(members[0]!),
-  }));
 }
 
 function summarizeSide(history: History, side: Side, gaps: readonly Gaps[]): SideFacts {
   const { partitions } = side;
-  const clients = new Set(side.clients);
-  const operations = listWorkloadOperations(history.operations).filter(({ process }) =>
-    clients.has(process),
-  );
-  const requests = groupAttemptsByRequest(operations).map((request): SentRequest => {
-    const { invoked, completed = invoked, attempts } = request;
-    // `attempts` is absent if there was only one, and the request is then that operation.
-    return {
-      invoked,
-      latency: completed - invoked,
-      last: attempts?.at(-1) ?? (request as Operation),
-    };
-  });
-  const writes = requests.filter(({ last }) => mayWrite(last));
-  // A long outage can delay most writes, so the usual latency is the 10th percentile.
-  const servedWrites = writes.filter(({ last }) => isServed(last));
-  const shortestOutage = getShortestOutage(findLatency(servedWrites, 0.1));
-  const reads = requests.filter(({ last }) => !mayWrite(last));
-  const read = selectDuringPartitions(reads, side, shortestOutage);
-  const written = selectDuringPartitions(writes, side, shortestOutage);
+  const { requests, read, written } = selectSideRequests(history, side);
   const { position } = partitions[0]!;
   const rolledBack = written.served.filter(({ last }) =>
     history.scopes?.rolledBack?.has(last.request),
@@ -105,7 +58,7 @@ function summarizeSide(history: History, side: Side, gaps: readonly Gaps[]): Sid
       ({ last }) => mayWrite(last) === isWrite && isUnsupported(last),
     ).length;
     return {
-      sent: during.sent - unsupported,
+      sent: during.served.length + during.unserved.length - unsupported,
       served: during.served.length,
       ...(unsupported > 0 && { unsupported }),
     };
@@ -186,33 +139,6 @@ function isServedAtHealing(
   );
   return lastServed >= from && !mayBeDown ? true : undefined;
 }
-
-/** An unsupported request can time out before it is rejected, so it is also recognized by its type. */
-function createUnsupportedTest(history: History): (attempt: Operation) => boolean {
-  const attempts = listWorkloadOperations(history.operations);
-  const getType = ({ kind, condition }: Operation) => `${kind} ${condition !== undefined}`;
-  const types = new Set(attempts.filter(({ error }) => error === "unsupported").map(getType));
-  if (types.size > 0) for (const each of attempts) if (isServed(each)) types.delete(getType(each));
-  return (attempt) => attempt.error === "unsupported" || types.has(getType(attempt));
-}
-
-/** A zone is not wholly on its clients' side if any network partition separates them from its nodes. */
-function locateSide(
-  { scopes }: History,
-  { zones, regions = [], clients }: Side,
-): SideFacts["places"] {
-  const clientZones = clients.flatMap((client) => scopes?.clientPlaces?.get(client)?.zone ?? []);
-  const names = [...new Set([...zones, ...clientZones])];
-  if (names.length > zones.length)
-    return { kind: "zone", names: names.sort((one, other) => (one < other ? -1 : 1)) };
-  return regions.length > 0 ? { kind: "region", names: regions } : { kind: "zone", names };
-}
-
-const findLatency = (requests: readonly SentRequest[], share: number): number =>
-  quantile(
-    requests.map(({ latency }) => latency).sort((one, other) => one - other),
-    share,
-  );
 
 /** Reports shares such as `minorityWritesServed`, for the sides that sent such requests. */
 export function measureSides(sides: readonly SideFacts[]): Measures {

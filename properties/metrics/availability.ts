@@ -36,7 +36,7 @@ const getLatency = ({ first, last }: LogicalRequest): number =>
   (last.completed ?? Number.POSITIVE_INFINITY) - first.invoked;
 
 /** A failed condition counts as served. */
-export const isServedWithin = (request: LogicalRequest, deadline: number): boolean =>
+const isServedWithin = (request: LogicalRequest, deadline: number): boolean =>
   isAttemptServed(request.last) && getLatency(request) <= deadline;
 
 /** Times are in µs. */

@@ -80,8 +80,8 @@ export type CellPicture =
   | {
       readonly kind: "strip";
       readonly axis: readonly string[];
-      /** A window without requests is undefined. */
-      readonly windows: readonly (readonly [unserved: number, stale: number] | undefined)[];
+      /** From top to bottom. Each has a share for every window, and `look` is its class. */
+      readonly layers: readonly { readonly look: string; readonly shares: readonly number[] }[];
       readonly faults: readonly (readonly [from: number, until: number])[];
     };
 

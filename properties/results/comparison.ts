@@ -145,19 +145,23 @@ export interface ComparedCheck extends CheckOutcome {
 }
 
 export interface OutcomeSeries {
-  /** A label such as "minority side", or "writes" if there was no network partition. */
+  /** A label such as "minority side" or "zone a", or "writes" if there was no network partition. */
   readonly name: string;
   readonly windows: readonly OutcomeWindow[];
+  /** For a side, these count the requests that it sent while partitioned. Absent if not recorded. */
+  readonly totals?: { readonly sent: number; readonly unserved: number; readonly late: number };
 }
 
-/** Request counts by send time. Requests that are neither fresh nor stale were not served. */
+/** Request counts by send time. Requests that are not fresh, stale or late were not served. */
 export interface OutcomeWindow {
   /** The number of requests sent in the window. */
   readonly asked: number;
-  /** The number of requests that were served and were not stale. */
+  /** The number of requests that were served within the deadline and were not stale. */
   readonly fresh: number;
-  /** Reads that missed an acknowledged write. */
+  /** Reads that were served within the deadline, but missed an acknowledged write. */
   readonly stale: number;
+  /** Requests that were served after the deadline. If absent, they count as not served. */
+  readonly late?: number;
 }
 
 export interface LinearizabilityResult extends CheckOutcome {

@@ -1,28 +1,20 @@
 /** Chart of each database's availability and stale reads over time, under the same faults. */
 
 import type { Comparison, OutcomeWindow } from "../../properties/results/comparison.ts";
-import { lengthText } from "../../sim/parts/text/number-text.ts";
 import type { Chart, SeriesRow } from "../viewer/chart.ts";
 import { toFaultInterval } from "../viewer/figure.ts";
+import { listRequestOutcomes } from "./request-outcomes.ts";
 
 export function buildAvailabilityChart(comparison: Comparison): Chart {
-  const { systems, faults, window: binWidth, loadEnds, deadline } = comparison;
-  const outcomes: readonly [name: string, tone: string, count: (bin: OutcomeWindow) => number][] = [
-    ["served", "ok-fill", ({ fresh }) => fresh],
-    ["stale: the read missed an acknowledged write", "stale", ({ stale }) => stale],
-    [
-      `not served within ${lengthText(deadline * 1_000)}`,
-      "unknown-ink",
-      ({ asked, fresh, stale }) => asked - fresh - stale,
-    ],
-  ];
+  const { systems, faults, window: binWidth, loadEnds } = comparison;
+  const outcomes = listRequestOutcomes(comparison);
   const buildRow = (label: string, bins: readonly OutcomeWindow[]): SeriesRow => ({
     kind: "series",
     label,
     unit: "% of requests",
     height: 30,
-    series: outcomes.map(([name, tone, count]) => ({
-      name,
+    series: outcomes.map(({ text, tone, count }) => ({
+      name: text,
       tone,
       style: "area",
       times: Array.from({ length: bins.length + 1 }, (_, index) => index * binWidth),

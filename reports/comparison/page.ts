@@ -145,8 +145,8 @@ function renderViolations({ systems }: Comparison): Markup | undefined {
   );
 }
 
-const renderFooter = ({ deadline, requests, differsByCase }: Comparison): Markup =>
-  markup`<footer>${!differsByCase && `All databases received the same ${requests.differBySystem ? "workload" : "requests at the same times"}, each through its own driver, under the same faults. `}The strips count the requests that were served within ${lengthText(deadline * 1_000)}, including retries. A dash means that the metric does not apply to that database. Times are simulated, and the same version, scenario and seed reproduce this page byte for byte.</footer>
+const renderFooter = ({ requests, differsByCase }: Comparison): Markup =>
+  markup`<footer>${!differsByCase && `All databases received the same ${requests.differBySystem ? "workload" : "requests at the same times"}, each through its own driver, under the same faults. `}A request's time includes its retries. A dash means that the metric does not apply to that database. Times are simulated, and the same version, scenario and seed reproduce this page byte for byte.</footer>
 `;
 
 const asSentence = (sentence: string | undefined): string =>

@@ -1,85 +1,89 @@
 /** Adds a strip for each database and side, which shows what happened to its requests over time. */
 
 import { capitalize } from "../../properties/outcome/findings.ts";
-import type { Scorecard, ScorecardCell } from "../../properties/outcome/scorecard.ts";
-import type { Comparison, OutcomeWindow } from "../../properties/results/comparison.ts";
-import { lengthText } from "../../sim/parts/text/number-text.ts";
+import type { CellPicture, Scorecard, ScorecardCell } from "../../properties/outcome/scorecard.ts";
+import type { Comparison, OutcomeSeries } from "../../properties/results/comparison.ts";
+import { lengthText, shareText } from "../../sim/parts/text/number-text.ts";
 import { sum } from "../statistics/collections.ts";
+import { listRequestOutcomes } from "./request-outcomes.ts";
 
 /** With fewer requests per window, a strip shows only noise. */
 const requestsPerWindow = 8;
 const minWindows = 16;
 
-const order = ["majority side", "minority side", "writes", "reads"];
-
-function mergeWindows(windows: readonly OutcomeWindow[], size: number) {
-  return windows.map((_, at) => {
-    const own = windows.slice(at - (at % size), at - (at % size) + size);
-    const count = (field: keyof OutcomeWindow) => sum(own.map((each) => each[field]));
-    const [sent, fresh, stale] = [count("asked"), count("fresh"), count("stale")];
-    return sent === 0 ? undefined : ([(sent - fresh - stale) / sent, stale / sent] as const);
-  });
+function createStrip({ windows }: OutcomeSeries, comparison: Comparison): CellPicture {
+  const { window, loadEnds, differsByCase, systems } = comparison;
+  const count = Math.max(...systems.flatMap(({ course }) => course.map((it) => it.windows.length)));
+  const length = count * window;
+  const needed = (requestsPerWindow * windows.length) / sum(windows.map(({ asked }) => asked));
+  const size = Math.max(1, Math.round(Math.min(needed, count / minWindows)));
+  const merged = Array.from({ length: count }, (_, at) =>
+    at < windows.length ? windows.slice(at - (at % size), at - (at % size) + size) : [],
+  );
+  const layers = listRequestOutcomes(comparison).map(({ look, count }) => ({
+    look,
+    shares: merged.map((own) => sum(own.map(count)) / (sum(own.map(({ asked }) => asked)) || 1)),
+  }));
+  return {
+    kind: "strip",
+    axis: ["0\u00a0s", lengthText(Math.max(loadEnds, length - window))],
+    layers: layers.reverse(),
+    faults: (differsByCase ? [] : comparison.faults).map(
+      ({ from, until }) => [from / length, until / length] as const,
+    ),
+  };
 }
 
+const shareWords = { unserved: "not served", late: "late" };
+
+const describeShares = ({ totals }: OutcomeSeries, ...fields: (keyof typeof shareWords)[]) =>
+  fields
+    .filter((field) => totals?.[field])
+    .map((field) => `${shareText(totals![field] / totals!.sent)}\u00a0${shareWords[field]}`)
+    .join(", ") || undefined;
+
 /**
- * Each strip precedes the column of its side, or else all columns.
+ * A strip precedes the column of its side, whose cells also get the share of late requests. Any
+ * other strip precedes all columns, and has both shares in its own cell.
  *
- * @param scorecard has one row for each system, in their order
+ * @param scorecard has one row for each system, in their order, and starts with the sides' columns
  */
 export function addStrips(scorecard: Scorecard, comparison: Comparison): Scorecard {
-  const { systems, window, deadline, differsByCase } = comparison;
-  const all = systems.flatMap(({ course }) => course);
-  const names = order.filter((name) => all.some((each) => each.name === name));
+  const { systems, faults, differsByCase } = comparison;
+  const names = [...new Set(systems.flatMap(({ course }) => course.map(({ name }) => name)))];
   if (names.length === 0) return scorecard;
-  const count = Math.max(...all.map(({ windows }) => windows.length));
-  const length = count * window;
-  const axis = ["0\u00a0s", lengthText(Math.max(comparison.loadEnds, length - window))];
-  const createCell = (row: number, name: string): ScorecardCell | undefined => {
-    const { windows } = systems[row]!.course.find((each) => each.name === name) ?? {};
-    if (windows === undefined) return undefined;
-    const needed = (requestsPerWindow * windows.length) / sum(windows.map(({ asked }) => asked));
-    const merged = mergeWindows(
-      windows,
-      Math.max(1, Math.round(Math.min(needed, count / minWindows))),
-    );
-    const faults = (differsByCase ? [] : comparison.faults).map(
-      ({ from, until }) => [from / length, until / length] as const,
-    );
-    const padded = Array.from({ length: count }, (_, at) => merged[at]);
-    return { text: "", picture: { kind: "strip", axis, windows: padded, faults } };
-  };
-  const findSide = (name: string) => scorecard.columns.indexOf(name.replace(" side", ""));
-  const insert = <Item>(
-    items: readonly Item[],
-    create: (name: string) => Item,
-  ): readonly Item[] => [
-    ...names.filter((name) => findSide(name) < 0).map(create),
-    ...items.flatMap((item, at) => [
-      ...names.filter((it) => findSide(it) === at).map(create),
-      item,
-    ]),
-  ];
-  const sides = scorecard.sharedHeading?.span ?? 0;
-  const headings = scorecard.columns.map((heading, at) =>
-    at < sides
-      ? names.includes(`${heading} side`)
-        ? "Not served"
-        : `Not served, ${heading} side`
-      : heading,
+  const { columns, sharedHeading, requiredColumns } = scorecard;
+  const headings = columns.map((heading, at) =>
+    at < (sharedHeading?.span ?? 0) ? `Not served, ${heading} side` : heading,
   );
+  const sides = headings
+    .slice(0, requiredColumns)
+    .map((heading) => names.find((name) => heading.endsWith(` ${name}`)));
+  const others = names.filter((name) => !sides.includes(name));
   return {
     ...scorecard,
-    columns: insert(headings, capitalize),
-    rows: scorecard.rows.map((row, index) => ({
-      ...row,
-      cells: insert(row.cells, (name) => createCell(index, name)),
-    })),
+    columns: [
+      ...others.map(capitalize),
+      ...headings.flatMap((it, at) => (sides[at] ? [capitalize(sides[at]), "Not served"] : it)),
+    ],
+    rows: scorecard.rows.map((row, index) => {
+      const find = (name?: string) => systems[index]!.course.find((each) => each.name === name);
+      const draw = (series?: OutcomeSeries, detail?: string): ScorecardCell | undefined =>
+        series && { text: "", picture: createStrip(series, comparison), detail };
+      const cells = row.cells.flatMap((cell, at) => {
+        const series = find(sides[at]);
+        const detail = series && describeShares(series, "late");
+        return sides[at] ? [draw(series), cell && { ...cell, detail }] : [cell];
+      });
+      const strips = others
+        .map(find)
+        .map((it) => draw(it, it && describeShares(it, "unserved", "late")));
+      return { ...row, cells: [...strips, ...cells] };
+    }),
     legend: [
       { text: "Share of the requests, by the time when they were sent:" },
-      { look: "served", text: "served" },
-      { look: "stale", text: "stale" },
-      { look: "unserved", text: `not served within ${lengthText(deadline * 1_000)}` },
-      ...(comparison.faults.length > 0 && !differsByCase ? [{ look: "fault", text: "fault" }] : []),
+      ...listRequestOutcomes(comparison),
+      ...(faults.length > 0 && !differsByCase ? [{ look: "fault", text: "fault" }] : []),
     ],
   };
 }

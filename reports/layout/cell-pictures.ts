@@ -1,6 +1,7 @@
 /** Draws the bars, spreads and strips in a table's cells. They stretch with their cells. */
 
 import type { CellPicture } from "../../properties/outcome/scorecard.ts";
+import { sum } from "../statistics/collections.ts";
 import { type Markup, markup } from "../text/escape.ts";
 
 const toPercent = (share: number) => 100 * share;
@@ -25,14 +26,18 @@ function drawShapes(picture: CellPicture) {
       limits.map((at) => drawMark("limit", at)),
     ];
   }
-  const { windows } = picture;
-  // Each path is drawn over the one before it, from the top edge down.
-  const drawPath = (look: string, getHeight: (unserved: number, stale: number) => number) =>
-    markup`<path class="${look}" d="${windows.map((each, at) => {
-      const height = each ? toPercent(getHeight(...each)) : 0;
-      return height > 0 && markup`M${at} 0h1v${height}h-1z`;
-    })}"/>`;
-  return markup`<svg viewBox="0 0 ${windows.length} 100" preserveAspectRatio="none">${drawPath("served", () => 1)}${drawPath("stale", (unserved, stale) => unserved + stale)}${drawPath("unserved", (unserved) => unserved)}</svg>`;
+  const { layers } = picture;
+  // Each layer is its own picture, because a pattern inside a stretched picture would stretch too.
+  return layers.map(({ look, shares }, index) => {
+    const bars = shares.flatMap((share, at) => {
+      const top = sum(layers.slice(0, index).map((above) => above.shares[at]!));
+      return share > 0 ? markup`M${at} ${toPercent(top)}h1v${toPercent(share)}h-1z` : [];
+    });
+    return (
+      bars.length > 0 &&
+      markup`<svg class="${look}" viewBox="0 0 ${shares.length} 100" preserveAspectRatio="none"><path d="${bars}"/></svg>`
+    );
+  });
 }
 
 export function drawCellAxis(picture: CellPicture | undefined): Markup | undefined {

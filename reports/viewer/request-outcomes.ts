@@ -5,7 +5,7 @@ import { listWorkloadOperations } from "../../properties/metrics/workload-operat
 import type { CaseRecording } from "../../properties/results/run-result.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { isServed as isAttemptServed, mayWrite } from "../../sim/client/request-classes.ts";
-import { groupAttemptsByRequest } from "../../sim/client/request-latency.ts";
+import { listSentRequests } from "../../sim/client/request-latency.ts";
 
 /** A request is drawn as slow from this multiple of the usual latency, which jitter rarely reaches. */
 const slowFactor = 3;
@@ -25,12 +25,12 @@ export function listClientRequests({
   impact,
 }: CaseRecording): readonly ClientRequest[] {
   const stale = new Set(impact?.staleReads);
-  return groupAttemptsByRequest(listWorkloadOperations(operations)).map((request) => {
-    const { invoked, completed = invoked, attempts } = request;
-    // A request with one attempt is that attempt.
-    const last = attempts?.at(-1) ?? (request as Operation);
-    return { invoked, latency: completed - invoked, last, isStale: stale.has(last.request) };
-  });
+  return listSentRequests(listWorkloadOperations(operations)).map(({ invoked, latency, last }) => ({
+    invoked,
+    latency,
+    last,
+    isStale: stale.has(last.request),
+  }));
 }
 
 const isServed = ({ last }: ClientRequest): boolean => isAttemptServed(last);

@@ -1,17 +1,24 @@
 /** Builds the report's timeline of served requests, for each side of a network partition. */
 
-import { isServedWithin, type LogicalRequest } from "../../properties/metrics/availability.ts";
+import { describePlaces } from "../../properties/facts/place-names.ts";
 import {
-  type ClientPartitions,
-  findPartitionSide,
-} from "../../properties/metrics/client-partitions.ts";
-import type { OutcomeSeries, OutcomeWindow } from "../../properties/results/comparison.ts";
-import type { Operation } from "../../sim/client/history.ts";
-import { mayWrite } from "../../sim/client/request-classes.ts";
+  createUnsupportedTest,
+  listDividedSides,
+  locateSide,
+  type Side,
+  selectSideRequests,
+} from "../../properties/facts/side-requests.ts";
+import { listWorkloadOperations } from "../../properties/metrics/workload-operations.ts";
+import type { NetworkSide } from "../../properties/results/client-impact.ts";
+import type { OutcomeSeries } from "../../properties/results/comparison.ts";
+import type { History } from "../../sim/client/history.ts";
+import { isServed, mayWrite } from "../../sim/client/request-classes.ts";
+import { listSentRequests, type SentRequest } from "../../sim/client/request-latency.ts";
+import { groupBy } from "../../sim/parts/collections/group-by.ts";
 
-interface TimelineInput extends ClientPartitions {
-  readonly requests: readonly LogicalRequest[];
-  readonly stale: readonly Operation[];
+interface TimelineOptions {
+  /** The IDs of the attempts that returned stale data. */
+  readonly staleRequests: ReadonlySet<number>;
   /** In µs, like the next two fields. */
   readonly deadline: number;
   /** The time at which the workload ends. */
@@ -19,55 +26,100 @@ interface TimelineInput extends ClientPartitions {
   readonly window: number;
 }
 
-/**
- * Counts, for each row and time window, the requests sent and those served with fresh or stale
- * data. A request is counted in the window of its first attempt.
- */
-export function buildAvailabilityTimeline(input: TimelineInput): readonly OutcomeSeries[] {
-  const { requests, stale, deadline, loadEnds, window } = input;
-  const staleRequests = new Set(stale.map(({ request }) => request));
-  const rows = new Map(listRowNames(input).map((name) => [name, emptyRow(loadEnds, window)]));
-  const getRowName = createRowSelector(input);
-  for (const request of requests) {
-    const cell = rows.get(getRowName(request) ?? "")?.[Math.floor(request.first.invoked / window)];
-    if (cell === undefined) continue;
-    cell.asked += 1;
-    if (!isServedWithin(request, deadline)) continue;
-    if (staleRequests.has(request.last.request)) cell.stale += 1;
-    else cell.fresh += 1;
-  }
-  // Omit rows with no requests, because a blank row would look like an outage.
-  return [...rows].flatMap(([name, windows]) =>
-    windows.some(({ asked: requestCount }) => requestCount > 0) ? [{ name, windows }] : [],
-  );
+interface TimelineEntry {
+  readonly row: string;
+  readonly request: SentRequest;
+  readonly wasServed: boolean;
+  /** The row's shares count it. Those of a side count only the time of its network partitions. */
+  readonly isCounted: boolean;
 }
 
-type MutableWindow = { -readonly [Field in keyof OutcomeWindow]: OutcomeWindow[Field] };
-
-const emptyRow = (loadEnds: number, window: number): MutableWindow[] =>
-  Array.from({ length: Math.ceil(loadEnds / window) }, () => ({ asked: 0, fresh: 0, stale: 0 }));
+/** With more sides, each would have too few requests to show a pattern. */
+const maxSides = 3;
 
 /**
- * There is one row per side if a partition has a majority, and otherwise one row each for writes
- * and reads.
+ * Returns a row for each side, or else for writes and for reads, unless it had no requests. A
+ * request is counted in the window of its first attempt.
  */
-const listRowNames = ({ cuts }: TimelineInput): readonly string[] =>
-  cuts.some(({ majority }) => majority !== undefined)
-    ? ["minority side", "majority side"]
-    : ["writes", "reads"];
+export function buildAvailabilityTimeline(
+  history: History,
+  networkSides: readonly NetworkSide[],
+  options: TimelineOptions,
+): readonly OutcomeSeries[] {
+  const bySide = groupBy(listSideEntries(history, listDividedSides(networkSides)), (it) => it.row);
+  const rows =
+    bySide.size > 0 && bySide.size <= maxSides
+      ? bySide
+      : groupBy(listAccessEntries(history), (it) => it.row);
+  return [...rows]
+    .map(([name, entries]) => ({ name, ...countOutcomes(entries, options) }))
+    .sort((one, other) => getRank(one) - getRank(other) || (one.name < other.name ? -1 : 1));
+}
 
-type RowSelector = (request: LogicalRequest) => string | undefined;
+const getRank = ({ name }: OutcomeSeries): number => Number(name === "reads");
 
-/** Outside a partition, a client belongs to its side in the next one, or else in the last one. */
-function createRowSelector({ cuts, zoneOf }: TimelineInput): RowSelector {
-  const partitionsWithMajority = cuts.filter(({ majority }) => majority !== undefined);
-  if (partitionsWithMajority.length === 0)
-    return ({ first }) => (mayWrite(first) ? "writes" : "reads");
-  return ({ first }) => {
-    const partition =
-      partitionsWithMajority.find(({ until }) => first.invoked < until) ??
-      partitionsWithMajority.at(-1)!;
-    const side = findPartitionSide(partition, zoneOf.get(first.process) ?? "");
-    return side && `${side} side`;
+const listAccessEntries = ({ operations }: History): readonly TimelineEntry[] =>
+  listSentRequests(listWorkloadOperations(operations)).map((request) => ({
+    row: mayWrite(request.last) ? "writes" : "reads",
+    request,
+    wasServed: isServed(request.last),
+    isCounted: true,
+  }));
+
+/** Outside a network partition, a client belongs to its side in the next one, or else in the last one. */
+function listSideEntries(history: History, sides: readonly Side[]): readonly TimelineEntry[] {
+  const isUnsupported = createUnsupportedTest(history);
+  const hasMajority = sides.some(({ partitions }) => partitions[0]!.position === "majority");
+  const periods = sides
+    .flatMap((side) => side.partitions.map(({ from, until }) => ({ from, until, side })))
+    .sort((one, other) => one.from - other.from);
+  // During a network partition, the side's figures decide which requests count.
+  const findSideOutside = ({ invoked, last }: SentRequest) => {
+    const own = periods.filter(({ side }) => side.clients.includes(last.process));
+    const next = own.find(({ until }) => invoked < until);
+    if (next === undefined) return own.at(-1)!.side;
+    return invoked < next.from ? next.side : undefined;
   };
+  return sides.flatMap((side) => {
+    const { position } = side.partitions[0]!;
+    const row =
+      hasMajority && (position === "majority" || position === "minority")
+        ? `${position} side`
+        : describePlaces(locateSide(history, side));
+    const { requests, read, written } = selectSideRequests(history, side);
+    const unserved = new Set([...read.unserved, ...written.unserved]);
+    const counted = new Set([...read.served, ...written.served, ...unserved]);
+    return requests
+      .filter(
+        (each) =>
+          !isUnsupported(each.last) && (counted.has(each) || findSideOutside(each) === side),
+      )
+      .map((request) => ({
+        row,
+        request,
+        wasServed: isServed(request.last) && !unserved.has(request),
+        isCounted: counted.has(request),
+      }));
+  });
+}
+
+function countOutcomes(entries: readonly TimelineEntry[], options: TimelineOptions) {
+  const { staleRequests, deadline, loadEnds, window } = options;
+  const length = Math.ceil(loadEnds / window);
+  const windows = Array.from({ length }, () => ({ asked: 0, fresh: 0, stale: 0, late: 0 }));
+  const totals = { sent: 0, unserved: 0, late: 0 };
+  for (const { request, wasServed, isCounted } of entries) {
+    const isLate = wasServed && request.latency > deadline;
+    if (isCounted) {
+      totals.sent += 1;
+      totals.unserved += Number(!wasServed);
+      totals.late += Number(isLate);
+    }
+    const counts = windows[Math.floor(request.invoked / window)];
+    if (counts === undefined) continue;
+    counts.asked += 1;
+    if (isLate) counts.late += 1;
+    else if (wasServed) counts[staleRequests.has(request.last.request) ? "stale" : "fresh"] += 1;
+  }
+  return { windows, totals };
 }

@@ -62,7 +62,7 @@ export function readColumnHistory(
         load.some(({ parts }) => parts),
       )
     : [];
-  const timeline = { requests, stale, deadline, window, loadEnds: assembled.phases.loadEnds };
+  const timeline = { staleRequests, deadline, window, loadEnds: assembled.phases.loadEnds };
   return {
     figures: Object.fromEntries(figures),
     smallSamples: Object.fromEntries(
@@ -79,7 +79,7 @@ export function readColumnHistory(
         properties.find(({ name }) => name === check.name) ??
         examineHistory(check, history, explainNoGuarantee),
     ),
-    course: buildAvailabilityTimeline({ ...availability.partitions, ...timeline }),
+    course: buildAvailabilityTimeline(history, details.sides, timeline),
     ...findUnsupported(requests),
   };
 }

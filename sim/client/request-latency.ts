@@ -123,17 +123,26 @@ export interface SentRequest {
   readonly last: Operation;
 }
 
+/** Lists the requests of some attempts, in order of first attempt. */
+export const listSentRequests = (operations: readonly Operation[]): readonly SentRequest[] =>
+  groupAttemptsByRequest(operations).map((request) => {
+    const { invoked, completed = invoked, attempts } = request;
+    // `attempts` is absent if there was only one, and the request is then that operation.
+    const last = attempts?.at(-1) ?? (request as Operation);
+    return { invoked, latency: completed - invoked, last };
+  });
+
 /**
- * Counts the requests sent during a network partition, and lists those served before it healed. A
- * request served after the heal counts as sent only if it took longer than `slowLatency`.
+ * Divides the requests sent during a network partition into those served before it healed and the
+ * others. A request served after the heal is left out, unless it took longer than `slowLatency`.
  */
 export function selectDuringPartitions<Request extends SentRequest>(
   requests: readonly Request[],
   { partitions }: { readonly partitions: readonly { from: number; until: number }[] },
   slowLatency: number,
-): { readonly sent: number; readonly served: readonly Request[] } {
+): { readonly served: readonly Request[]; readonly unserved: readonly Request[] } {
   const served: Request[] = [];
-  let sent = 0;
+  const unserved: Request[] = [];
   for (const request of requests) {
     const { invoked, latency, last } = request;
     const activePartitions = partitions.filter(
@@ -142,8 +151,7 @@ export function selectDuringPartitions<Request extends SentRequest>(
     if (activePartitions.length === 0) continue;
     const endsBeforeHeal = activePartitions.some(({ until }) => invoked + latency <= until);
     if (isServed(last) && !endsBeforeHeal && latency <= slowLatency) continue;
-    sent += 1;
-    if (isServed(last) && endsBeforeHeal) served.push(request);
+    (isServed(last) && endsBeforeHeal ? served : unserved).push(request);
   }
-  return { sent, served };
+  return { served, unserved };
 }

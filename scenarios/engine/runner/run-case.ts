@@ -71,7 +71,8 @@ export interface CaseOptions {
   readonly progressName?: string;
 }
 
-export interface CaseDetails extends Pick<ReturnType<typeof measureHistory>, "availability"> {
+export interface CaseDetails
+  extends Pick<ReturnType<typeof measureHistory>, "availability" | "sides"> {
   readonly history: History;
   readonly stale: readonly StaleRequest[];
   readonly expect: Case["expect"];
@@ -228,6 +229,7 @@ export function* startCase(
     stale: staleness.reads.stale,
     expect,
     availability,
+    sides,
     linearizability,
     explainNoGuarantee,
   });

@@ -7,6 +7,8 @@ export interface ClientImpact {
   readonly lostWrites: readonly number[];
   /** The same for deletes whose item came back. They are not part of `lostWrites`. */
   readonly undoneDeletes: readonly number[];
+  /** The zone of each client, by its `process` name. */
+  readonly clientZones?: Readonly<Record<string, string>>;
   /** Empty if there was no network partition. */
   readonly sides: readonly NetworkSide[];
 }

@@ -3,7 +3,7 @@
 import { type UnservedKind, unservedWords } from "../../sim/client/unserved.ts";
 import { lengthText } from "../../sim/parts/text/number-text.ts";
 import { computeQuantiles } from "../statistics/quantile.ts";
-import type { Chart, LaneRow, RequestRow, Series, SeriesRow, Span } from "./chart.ts";
+import type { Chart, LaneRow, RequestRow, Row, Series, SeriesRow, Span } from "./chart.ts";
 import { type RequestTable, requestFlags } from "./request-table.ts";
 import { defaultRowHeight, findIndexAt } from "./series-row.ts";
 import { listMultiples, roundDuration } from "./ticks.ts";
@@ -42,9 +42,11 @@ const describeOutcome = (index: number, { slowLatency }: RequestTable): string =
     ? `slow (over ${lengthText(slowLatency)})`
     : outcomes[index]!.name;
 
+export type RequestFilter = Pick<RequestRow, "access" | "requestClass" | "clients">;
+
 /** Returns the indexes of the row's requests that start in the span. */
-function selectRequests(
-  { access, requestClass, clients }: RequestRow,
+export function selectRequests(
+  { access, requestClass, clients }: RequestFilter,
   table: RequestTable,
   span: Span,
 ): number[] {
@@ -76,10 +78,13 @@ export function listBinEdges(row: RequestRow, chart: Chart, count: number): numb
           edges.every((edge) => Math.abs(edge - time) >= width / 2),
       ),
     );
-  // Some clients resume just before an outage ends, and their backlog would fill its bin.
-  for (const { brackets = [] } of row.kind === "outcomes" ? [row, ...rows] : [])
-    for (const { from, until } of brackets)
-      if (until - from > width / 10) add(from + 1, until - Math.min(until - from, width) / 20);
+  const listOutages = ({ brackets = [] }: Row) =>
+    row.kind === "outcomes" ? brackets.filter(({ from, until }) => until - from > width / 10) : [];
+  // The row's last request before an outage can be served at its very start.
+  for (const { from, until } of listOutages(row)) add(from + 1, until);
+  // This row can resume just before another's outage ends, and its backlog would fill that bin.
+  for (const { from, until } of rows.flatMap(listOutages))
+    add(from + 1, until - Math.min(until - from, width) / 20);
   const bandEdges = [...bands.map(({ from }) => from), ...bands.map(({ until }) => until)];
   for (const time of [...bandEdges, ...listMultiples(span, width)]) add(time);
   return edges.sort((a, b) => a - b);

@@ -1,16 +1,13 @@
 /** A case's timeline. The availability, partition and loss pictures differ only in its first rows. */
 
-import { describePlaces } from "../../../properties/facts/place-names.ts";
-import { classifyCap } from "../../../properties/outcome/cap.ts";
-import { describeLoss, formatOutageLength } from "../../../properties/outcome/fact-text.ts";
+import { describeLoss } from "../../../properties/outcome/fact-text.ts";
 import type { NetworkSide } from "../../../properties/results/client-impact.ts";
-import type { Incident } from "../../../properties/results/incident.ts";
 import { requestClasses } from "../../../sim/client/request-classes.ts";
 import { countText, shareText } from "../../../sim/parts/text/number-text.ts";
 import { findMax, sum } from "../../statistics/collections.ts";
 import { type Markup, markup } from "../../text/escape.ts";
 import type { CaseView } from "../../viewer/case-view.ts";
-import type { Chart, Interval, RequestRow, Row } from "../../viewer/chart.ts";
+import type { Chart, RequestRow, Row } from "../../viewer/chart.ts";
 import { buildFaultBands, renderChart, shareScales } from "../../viewer/figure.ts";
 import { requestFlags } from "../../viewer/request-table.ts";
 import { buildConsumerRows, buildLagRows } from "../lag-rows.ts";
@@ -22,10 +19,11 @@ import {
 } from "../lead-picture.ts";
 import { listTurningPoints } from "./events.ts";
 import { buildNodeLanes } from "./node-lanes.ts";
+import { buildOutageBrackets } from "./outage-brackets.ts";
 import { describeSide } from "./side-names.ts";
+import { getSideFacts, listSides } from "./sides.ts";
 
 const accesses = ["write", "read"] as const;
-type Access = (typeof accesses)[number];
 
 const messageLegend = "blue: requests, green: replication, purple: membership, cross: dropped";
 
@@ -84,51 +82,6 @@ export function buildTimeline(
 const findLastResponse = ({ allRequests: { end, flags } }: CaseView): number =>
   findMax(end.filter((_, row) => !(flags[row]! & (requestFlags.failed | requestFlags.throttled))));
 
-type Outage = Pick<Incident, "scope" | "outage">;
-
-function buildOutageBrackets(view: CaseView, access: Access, side?: NetworkSide): Interval[] {
-  const { facts } = view.recording.result;
-  const { incidents, outage: longest } = facts;
-  // Without incidents, only the longest outage is known.
-  const outages: readonly Outage[] =
-    incidents?.filter(({ outage }) => !outage?.series) ??
-    (longest ? [{ scope: {}, outage: longest }] : []);
-  return outages.flatMap(({ scope, outage }) => {
-    if (!outage || (scope.access ?? "write") !== access) return [];
-    if (side && !affectsSide({ scope, outage }, side)) return [];
-    if (side && outage.isOneSide && !scope.places && getSideFacts(view, side)?.outage === undefined)
-      return [];
-    const words = [
-      outage.hasRolledBackWrites ? "writes unavailable or rolled back" : `no ${access}s`,
-      outage.places && !(side && scope.side) && `from ${describePlaces(outage.places)}`,
-      (outage.partitions || outage.isPartial) && `${access === "read" ? "of" : "to"} some keys`,
-      !side && scope.side && "on the minority side",
-      outage.isOneSide && "on one side",
-      `for ${formatOutageLength(outage)}`,
-    ];
-    const label = words.filter(Boolean).join(" ");
-    // The color is on what the system gave up, which is not an outage that the side recovered from.
-    const hasRecovered = side && classifyCap(facts) && getSideFacts(view, side)?.isAvailable;
-    return {
-      from: outage.from,
-      until: outage.until,
-      label,
-      tone: hasRecovered ? "soft" : "unknown",
-    };
-  });
-}
-
-function affectsSide({ scope, outage }: Required<Outage>, side: NetworkSide): boolean {
-  const places = [...side.zones, ...(side.regions ?? [])];
-  if (scope.places)
-    return places.length === 0 || scope.places.some((place) => places.includes(place));
-  const during = side.partitions.filter(
-    ({ from, until }) => from < outage.until && outage.from < until,
-  );
-  if (during.length === 0 || outage.isOutsidePartition) return scope.side === undefined;
-  return during.some(({ position }) => (position === "minority") === (scope.side === "minority"));
-}
-
 /** Returns a row for writes and a row for reads. An empty row would look like an outage, so it is omitted. */
 export function buildOutcomeRows(view: CaseView, height: number, side?: NetworkSide): RequestRow[] {
   const { flags, client, clients } = view.allRequests;
@@ -166,14 +119,6 @@ export function buildOutcomeRows(view: CaseView, height: number, side?: NetworkS
     };
   });
 }
-
-const listSides = ({ recording }: CaseView): readonly NetworkSide[] =>
-  recording.impact?.sides.filter(({ clients }) => clients.length > 0) ?? [];
-
-const getSideFacts = (view: CaseView, side: NetworkSide) =>
-  view.recording.result.facts.sides?.filter(({ periods }) => !periods)[
-    listSides(view).indexOf(side)
-  ];
 
 /** With more sides, each would have too few requests to show a pattern. */
 const maxSides = 3;

@@ -15,7 +15,7 @@ expect:
   events: { election-won: 2 }
 
 answer:
-  result: A follower took over after {longestOutage}, with {loss}.
+  result: Writes resumed after {longestOutage}, with {loss}.
   cause: A write is acknowledged only after a second replica has it.
 picture: animation
 metrics: []

@@ -29,14 +29,14 @@ test("a function extends a built-in answer by calling it, and the answer keeps i
     lost: count(0),
   };
   t.deepEqual(buildAnswer({ answer }, [{ ...cases[0]!, measures }]), [
-    "A follower took over after 1.50 s, with durability not checked.",
+    "Writes resumed after 1.50 s, with durability not checked.",
     "Mine.",
   ]);
   t.is(buildAnswer({ answer }, cases), undefined);
   t.deepEqual(
     leaderCrash.answer({ figure: () => "2 s", counted: () => "3 writes", value: () => 3 }),
     [
-      "A follower took over after 2 s, with 3 writes lost.",
+      "Writes resumed after 2 s, with 3 writes lost.",
       "A write is acknowledged only after a second replica has it.",
     ],
   );

@@ -22,6 +22,9 @@ export function collectClientImpact(
       .flatMap(({ id }) => requests[id]!),
     lostWrites: listTimes(false),
     undoneDeletes: listTimes(true),
+    clientZones: Object.fromEntries(
+      Array.from(history.scopes?.clientPlaces ?? [], ([client, { zone }]) => [client, zone]),
+    ),
     sides,
   };
 }

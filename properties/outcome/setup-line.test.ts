@@ -37,3 +37,17 @@ test("the detail decides how many of the cases' different faults are described",
 test("a study of an earlier release has no setups, and so no line", (t) => {
   t.is(format([]), undefined);
 });
+
+test("a role is named in place of its zone only if the cases have it in different zones", (t) => {
+  const outage = (zone: string) => ({
+    ...crash(`zone ${zone} failed`),
+    roleSummary: "the leader's zone failed",
+  });
+  const createCases = (zone: string) => [
+    createCase("x", "A", outage("a")),
+    createCase("y", "B", outage(zone)),
+  ];
+  t.is(format(createCases("a")), "A and B. From 1 s to 3 s, zone a failed.");
+  t.is(format(createCases("b")), "A and B. From 1 s to 3 s, the leader's zone failed.");
+  t.regex(format(createCases("b"), "full")!, /"x", .* zone a failed\. In "y", .* zone b failed\.$/);
+});

@@ -37,9 +37,16 @@ export function formatSetupLine(
       : load,
     cases.every(({ hasNoRetries }) => hasNoRetries) && "no retries",
   ];
+  const faults = new Set([
+    ...describeFaults(detail === "full" ? cases : nameVaryingZonesByRole(cases), detail),
+    ...describeFaults(
+      cases.map((it) => ({ ...it, faults: it.functionFaults })),
+      detail,
+    ),
+  ]);
   return [
     `${subject.filter(Boolean).join(", ")}.`,
-    ...describeFaults(cases, detail),
+    ...(faults.size > 0 ? faults : ["No faults."]),
     ...describeAssumptions(cases),
   ].join(" ");
 }
@@ -57,10 +64,20 @@ function describeDatabase([database, cases]: readonly [string, readonly LabeledS
   return phrases.length === 0 ? database : `${database} (${phrases.join(", ")})`;
 }
 
+/** A role stays in the text unless it stood for the same zone in all cases. */
+const nameVaryingZonesByRole = (cases: readonly LabeledSetup[]): readonly LabeledSetup[] =>
+  cases.map((each) => {
+    const { roleText, text } = each.faults ?? {};
+    const varies = cases.some(
+      ({ faults }) => faults?.roleText === roleText && faults?.text !== text,
+    );
+    return roleText && varies ? { ...each, faults: { ...each.faults, text: roleText } } : each;
+  });
+
 function describeFaults(cases: readonly LabeledSetup[], detail: SetupDetail): readonly string[] {
   const groups = [...groupBy(cases, ({ faults }) => faults?.text ?? "")];
   const [first, ...others] = groups.filter(([text]) => text !== "");
-  if (first === undefined) return ["No faults."];
+  if (first === undefined) return [];
   if (groups.length === 1) return [capitalize(first[0])];
   if (detail !== "full" && differOnlyByDatabase(cases))
     return [capitalize(cases.find(({ faults }) => faults?.hasNoRoles)?.faults?.text ?? first[0])];
@@ -127,12 +144,14 @@ export function summarizeFaults(
   const describe = (fault: FaultBand) =>
     namesMachines || isAmbiguous(fault) ? fault.summary : omitMachines(fault);
   const hasNoRoles = faults.every((it) => !it.leaderStandIn && omitMachines(it) === it.summary);
-  const text =
+  const list = (describeOne: typeof describe) =>
     faults.length > maxListed
       ? `the run has ${countFaults(faults)}.`
-      : `${faults.map((each) => `${describeTimes(each)}, ${describe(each)}`).join("; ")}.`;
+      : `${faults.map((each) => `${describeTimes(each)}, ${describeOne(each)}`).join("; ")}.`;
+  const [text, roleText] = [list(describe), list((each) => each.roleSummary ?? describe(each))];
   return {
     text,
+    ...(roleText !== text && { roleText }),
     timeline:
       faults.length > maxListed
         ? text

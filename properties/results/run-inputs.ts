@@ -54,6 +54,8 @@ export interface SimulatedCase {
   readonly assumed?: readonly string[];
   /** Absent without faults, and in a run, whose cases have the faults themselves. */
   readonly faults?: FaultSummary | undefined;
+  /** The periods in which a stream consumer's function fails. Absent if there are none. */
+  readonly functionFaults?: FaultSummary;
 }
 
 /** The consistency levels that ran, by noun, such as `{ reads: ["eventual"] }`. */
@@ -62,6 +64,8 @@ export type Levels = Readonly<Record<string, readonly string[]>>;
 export interface FaultSummary {
   /** A sentence that starts in lowercase. */
   readonly text: string;
+  /** The text with roles such as "the leader's zone" in place of their zones, if it has any. */
+  readonly roleText?: string;
   /** Equal for the same faults on different databases. */
   readonly timeline?: string;
   /** Equal for faults of the same kinds that start at the same times. */

@@ -86,6 +86,8 @@ export interface FaultInterval {
 export interface FaultBand extends FaultInterval {
   /** A complete clause without times, such as "the leader (storage-a) crashed". */
   readonly summary: string;
+  /** The summary with a role such as "the leader's zone", if the fault named a zone or Region by one. */
+  readonly roleSummary?: string;
   /** A noun for the kind, such as "zone outage". */
   readonly label: string;
   readonly pluralLabel?: string;

@@ -195,6 +195,7 @@ function renderViolationLink(
   const all = cases.flatMap(({ number, violations }) =>
     violations.filter((each) => !each.isOutageControl).map((violation) => ({ number, violation })),
   );
+  all.sort((one, other) => one.violation.at - other.violation.at);
   const first =
     all.find(({ violation }) => !violation.isExpected) ??
     all.find(({ number }) => number === mainCase?.number);

@@ -198,6 +198,16 @@ export const listNamedConsumers = ({
 }: Pick<DescribedTable, "consumers" | "reader">): readonly DescribedConsumer[] =>
   consumers.map((each) => ({ ...each, ...reader }));
 
+/** Also returns the one consumer that a stream has by default, if the definition names none. */
+export function listConsumers(table: DescribedTable): readonly DescribedConsumer[] {
+  const { stream, kinesis, reader, consumers } = table;
+  if (getChangeView(table) === undefined || table.regions !== undefined) return [];
+  const named = listNamedConsumers(table);
+  if (named.length > 0 || (reader === undefined && consumers !== undefined)) return named;
+  const isRouted = kinesis && !(reader && stream);
+  return [{ name: "reader", ...(isRouted && { via: "kinesis" }), ...reader }];
+}
+
 /** Kinesis always gets both images. */
 export const getChangeView = ({
   stream,

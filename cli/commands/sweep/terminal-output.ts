@@ -88,7 +88,7 @@ export function listCheckNotes(
   );
   return [
     ...(gaps.length > 0 ? [`${gaps.join("; ")} (see --verbose).`] : []),
-    ...(evidence.faults === 0 ? ["No fault was injected."] : []),
+    ...(evidence.faults === 0 ? ["No fault was injected into the database."] : []),
     ...describeCaveats({ ...evidence, caveats }, maxCaveats).map(([, text]) => text),
   ].map((text) => ["note", text]);
 }

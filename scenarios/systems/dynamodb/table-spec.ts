@@ -19,11 +19,7 @@ import type {
   DescribedCapacity,
   DescribedTable,
 } from "../../engine/described-table.ts";
-import {
-  averageItemBytes,
-  getChangeView,
-  listNamedConsumers,
-} from "../../engine/described-table.ts";
+import { averageItemBytes, getChangeView, listConsumers } from "../../engine/described-table.ts";
 import { describeIndexKeys } from "../../engine/index-keys.ts";
 import { regionName } from "../../engine/table-topology.ts";
 
@@ -141,21 +137,15 @@ const maxConsumers = 20;
  * @throws RangeError if it has too many
  */
 export function createStreamConsumers(table: DescribedTable, zone = "a"): readonly ConsumerSpec[] {
-  const { stream, kinesis, reader, consumers } = table;
-  const view = getChangeView(table);
-  if (view === undefined || table.regions !== undefined) return [];
-  const named = listNamedConsumers(table);
-  if (named.length > maxConsumers) {
+  const consumers = listConsumers(table);
+  if (consumers.length > maxConsumers) {
     throw new RangeError(
-      `table ${table.name} has ${countOf(named.length, "stream consumer")}: expected at most ${maxConsumers}, so disable the other mappings, or list the relevant ones under table.consumers in a scenario file`,
+      `table ${table.name} has ${countOf(consumers.length, "stream consumer")}: expected at most ${maxConsumers}, so disable the other mappings, or list the relevant ones under table.consumers in a scenario file`,
     );
   }
   // A sum can only be maintained from both images of each change.
-  const kind = view === "new-and-old-images" ? "aggregate" : "archive";
-  const isRouted = kinesis && !(reader && stream);
-  const only = { name: "reader", ...(isRouted && { via: "kinesis" as const }), ...reader };
-  const hasOnlyOne = named.length === 0 && (reader !== undefined || consumers === undefined);
-  return (hasOnlyOne ? [only] : named).map(({ name, ...rest }) => ({
+  const kind = getChangeView(table) === "new-and-old-images" ? "aggregate" : "archive";
+  return consumers.map(({ name, ...rest }) => ({
     name,
     table: table.name,
     zone,

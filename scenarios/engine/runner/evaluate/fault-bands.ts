@@ -6,6 +6,7 @@
 import { createStatusReader, type Status } from "../../../../properties/recorders/role-status.ts";
 import type { FaultBand, FaultInterval } from "../../../../properties/results/run-result.ts";
 import type { NamePlaces } from "../../../../sim/faults/fault-formatting.ts";
+import { zoneRoleNames } from "../../../../sim/faults/role-names.ts";
 import { type FaultSpec, getFaultEnd, getFaultKind } from "../../../../sim/faults/schedule.ts";
 import { listFaultTargets } from "../../../../sim/faults/unknown-targets.ts";
 import type { Fault } from "../../../../sim/kernel/fault.ts";
@@ -69,8 +70,12 @@ export function describeFaultBands(
       ? { label: "Region outage", pluralLabel: "Region outages" }
       : { label, pluralLabel };
     const [standIn] = targets.find(({ isStandIn }) => isStandIn)?.places ?? [];
+    const hasZoneRole =
+      origin && listFaultTargets(origin.written).some((it) => zoneRoleNames.includes(it));
+    const nameRoles = createPlaceNamer({ zones, regions, targets: [], titles: undefined });
     const wording = {
       summary,
+      ...(hasZoneRole && { roleSummary: summarize(origin.written, nameRoles) }),
       ...labels,
       family,
       ...(standIn && { leaderStandIn: name(standIn) }),

@@ -19,6 +19,7 @@ import {
   describeSimulatedCase,
   describeTotalRate,
   getTitle,
+  listFunctionFaults,
 } from "./simulated-case.ts";
 
 /** A longer list ends with the number of its other entries. */
@@ -60,10 +61,10 @@ function summarizeCases(cases: readonly PreparedCase[], results: readonly CaseRe
 }
 
 function describeSettings({ settings }: CaseResult): string {
-  const changed = settings.flatMap(({ name, value, isDefault }) =>
+  const listed = settings.flatMap(({ name, value, isDefault }) =>
     isDefault ? [] : `${name}=${value}`,
   );
-  return changed.length > 0 ? ` Changed settings: ${changed.join(", ")}.` : "";
+  return listed.length > 0 ? ` Settings: ${listed.join(", ")}.` : "";
 }
 
 function describeCases(cases: readonly PreparedCase[], results: readonly CaseResult[]): string {
@@ -81,7 +82,7 @@ function describeCases(cases: readonly PreparedCase[], results: readonly CaseRes
     databases,
     table && `Table: ${table}`,
     facts.length > 0 && `Workload${clients}: ${facts.filter(Boolean).join(", ")}`,
-    describeFaults(results.map(({ faults }) => faults)),
+    describeFaults(results.map(({ faults }, at) => [...faults, ...listFunctionFaults(cases[at]!)])),
   ];
   return `${sentences.filter(Boolean).join(". ")}.`;
 }

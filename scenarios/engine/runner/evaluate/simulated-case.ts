@@ -1,12 +1,15 @@
-/** Collects what the setup line says about one case, apart from its faults. */
+/** Collects what the setup line says about one case, apart from the faults of its timeline. */
 
 import {
   getSettingValues,
   getSystemChecks,
 } from "../../../../properties/contracts/system-checks.ts";
+import { summarizeFaults } from "../../../../properties/outcome/setup-line.ts";
 import type { SimulatedCase } from "../../../../properties/results/run-inputs.ts";
+import type { FaultBand } from "../../../../properties/results/run-result.ts";
 import { isRecorded, type Workload } from "../../../../sim/client/workload/workload.ts";
 import { countOf, lengthText, plainText } from "../../../../sim/parts/text/number-text.ts";
+import { listConsumers } from "../../described-table.ts";
 import { formatIndexKeys, listAssumedConstantKeys } from "../../index-keys.ts";
 import type { ClientGroup } from "../prepare/client-placement.ts";
 import type { PreparedCase } from "../prepare/prepare.ts";
@@ -17,6 +20,7 @@ export function describeSimulatedCase(prepared: PreparedCase, isReplaced = false
   const { clientGroups: groups } = prepared.assembled;
   const assumed = listAssumptions(prepared, isReplaced);
   const levels = describeLevels(prepared);
+  const functionFaults = summarizeFaults(listFunctionFaults(prepared));
   return {
     database: getTitle(prepared),
     ...(levels && { levels }),
@@ -24,7 +28,21 @@ export function describeSimulatedCase(prepared: PreparedCase, isReplaced = false
     ...(groups.length > 0 &&
       groups.every(({ workload }) => !workload.retries) && { hasNoRetries: true }),
     ...(assumed.length > 0 && { assumed }),
+    ...(functionFaults && { functionFaults }),
   };
+}
+
+/** `fails-during` is an option of a consumer, but a fault to the reader of a result. */
+export function listFunctionFaults({ chosen: { table }, assembled }: PreparedCase): FaultBand[] {
+  const hasStream = table && getSystemChecks(assembled.system).meter;
+  return (hasStream ? listConsumers(table) : []).flatMap(({ name, failsDuring }) =>
+    failsDuring
+      ? {
+          ...{ name: "fails-during", about: name, label: "function failure", family: "other" },
+          ...{ ...failsDuring, summary: `every call of the function ${name} failed` },
+        }
+      : [],
+  );
 }
 
 export const getTitle = ({ assembled: { system } }: PreparedCase): string =>

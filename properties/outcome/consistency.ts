@@ -68,18 +68,23 @@ export function describeConsistency(
   const hasCounterFacts =
     repeats !== undefined || facts.writes.losses.some(({ kind }) => kind !== "unread");
   const anomalies = [
-    ...(repeats === undefined ? [] : [bad(repeats, "loss", isRetried ? repeatCause : undefined)]),
+    ...(repeats === undefined
+      ? []
+      : [
+          {
+            ...bad(repeats, "loss", isRetried ? repeatCause : undefined),
+            count: facts.writes.appliedTwice!,
+          },
+        ]),
     ...violations.filter(
       ({ aspect, check }) =>
         aspect === "consistency" && !(hasCounterFacts && counterChecks.includes(check.name)),
     ),
-    ...describeCounts(result, anomalyMetrics).map((text) => bad(text, "consistency")),
+    ...describeCounts(result, anomalyMetrics, (text) => bad(text, "consistency")),
     ...listConsumerAnomalies(result, facts, violations),
   ];
   const stale = listStaleReads(result, facts, violations);
-  const conflicts = describeCounts(result, conflictMetrics).map((text) =>
-    degraded(text, "staleness"),
-  );
+  const conflicts = describeCounts(result, conflictMetrics, (text) => degraded(text, "staleness"));
   const hasWrongResults = anomalies.length + stale.length > 0;
   const isUnexplained =
     facts.linearizability?.verdict === "broken" && !hasWrongResults && conflicts.length === 0;
@@ -196,7 +201,12 @@ function listConsumerAnomalies(
   const text = "stream consumer does not match the table";
   return [
     wrong ? { ...bad(text, "consistency", `${wrong.name} has ${wrong.mismatch}`), name: text } : [],
-    reordered > 0 ? bad(`${countOf(reordered, "stream record")} out of order`, "consistency") : [],
+    reordered > 0
+      ? {
+          ...bad(`${countOf(reordered, "stream record")} out of order`, "consistency"),
+          count: reordered,
+        }
+      : [],
   ].flat();
 }
 
@@ -204,10 +214,15 @@ const conflictMetrics: readonly CountMetric[] = [
   ["siblingReads", "read", "returned conflicting versions"],
 ];
 
-const describeCounts = (result: MeasuredCase, metrics: readonly CountMetric[]): string[] =>
-  metrics
-    .filter(([name]) => readMetric(result, name) > 0)
-    .map(([name, noun, predicate]) => `${countOf(readMetric(result, name), noun)} ${predicate}`);
+const describeCounts = (
+  result: MeasuredCase,
+  metrics: readonly CountMetric[],
+  create: (text: string) => Problem,
+): Problem[] =>
+  metrics.flatMap(([name, noun, predicate]) => {
+    const count = readMetric(result, name);
+    return count > 0 ? { ...create(`${countOf(count, noun)} ${predicate}`), count } : [];
+  });
 
 const curveSubjects: Readonly<Record<StalenessCurve["reads"], string>> = {
   strong: "strong reads",

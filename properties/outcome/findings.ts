@@ -13,6 +13,8 @@ export interface Problem {
   readonly name?: string;
   /** The mechanism or setting behind it, if that is known. */
   readonly cause?: string;
+  /** The number of anomalies that the text states. */
+  readonly count?: number;
   /** Set if the text is the share of requests that ended in this way. */
   readonly failure?: FailureCause;
 }

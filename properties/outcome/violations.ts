@@ -29,10 +29,11 @@ export function listViolations(result: CheckedCase): readonly Violation[] {
       .filter(({ aspect, kind }) => aspect === "consistency" || kind === "invariant")
       .every(({ isGeneral, expected }) => isGeneral && expected === "broken");
   return checks.map((check) => {
-    const { aspect: declared = "other", expected } = check;
+    const { aspect: declared = "other", expected, count } = check;
     const aspect = declared === "consistency" && isWeakByDesign ? "staleness" : declared;
     const isTolerated =
       expected === "broken" && (aspect === "staleness" || aspect === "availability");
-    return { ...(isTolerated ? degraded : bad)(describeViolation(check)), aspect, check };
+    const problem = (isTolerated ? degraded : bad)(describeViolation(check));
+    return { ...problem, aspect, check, ...(count !== undefined && { count }) };
   });
 }

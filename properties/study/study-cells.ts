@@ -3,8 +3,10 @@
 import { getLength } from "../../sim/client/outage.ts";
 import { listOutageColumns } from "../outcome/availability-cells.ts";
 import { listStandardColumns, namedColumns } from "../outcome/case-cells.ts";
+import { describeConsistency } from "../outcome/consistency.ts";
 import { countFailures } from "../outcome/fact-text.ts";
-import { capitalize } from "../outcome/findings.ts";
+import { capitalize, type Problem } from "../outcome/findings.ts";
+import { listViolations } from "../outcome/violations.ts";
 import type { CaseFacts } from "../results/case-facts.ts";
 import type { MeasuredCase } from "../results/run-result.ts";
 import type { CaseSample, CellSpread, SampleCell, Statistic } from "../results/study-result.ts";
@@ -28,17 +30,31 @@ const getUnserved = ({ requests }: CaseFacts) => 1 - requests!.served / requests
 const getThrottled = ({ requests }: CaseFacts) =>
   countFailures(requests, "throttled") / requests!.total;
 
+const getStaleQueries = ({ queries = [] }: CaseFacts) =>
+  sum(queries.map(({ stale }) => stale)) / sum(queries.map(({ total }) => total));
+
+/** A share, because a bar draws it. The cell leads with wrong results, then stale reads, then conflicts. */
+function measureInconsistency(facts: CaseFacts, result: MeasuredCase): number {
+  const { anomalies, weakReads } = describeConsistency(result, facts, listViolations(result));
+  const getShare = (problem?: Problem) => (problem?.count ?? 0) / (facts.requests?.total ?? 1);
+  return (
+    getShare(anomalies[0]) ||
+    facts.staleness?.share ||
+    getStaleQueries(facts) ||
+    getShare(weakReads[0])
+  );
+}
+
 /** The amount of harm in each column, in the order of the columns. */
-const sizes: Readonly<Record<string, (facts: CaseFacts) => number>> = {
+const sizes: Readonly<Record<string, (facts: CaseFacts, result: MeasuredCase) => number>> = {
   requestsServed: getUnserved,
   requestsFailed: getUnserved,
   // Any throttled request is worse than attempts whose retries were served.
   throttling: (facts) => getThrottled(facts) || -1 / (1 + facts.requests!.throttledAttempts),
   longestWait: ({ requests }) => requests!.longestWait,
   longestOutage: (facts) => measureOutages([facts.outage, facts.localOutage, facts.minorityOutage]),
-  consistency: ({ staleness }) => staleness?.share ?? 0,
-  staleQueries: ({ queries = [] }) =>
-    sum(queries.map(({ stale }) => stale)) / sum(queries.map(({ total }) => total)),
+  consistency: measureInconsistency,
+  staleQueries: getStaleQueries,
   lost: ({ writes }) => sum(writes.losses.map(({ count }) => count)),
   lag: ({ lags = [] }) => findMax(lags.map(({ max }) => max)),
 };
@@ -58,7 +74,7 @@ export function sampleCells(result: MeasuredCase): readonly SampleCell[] {
     const sides = listSidesOfColumn(facts, heading);
     const key = named.get(column) ?? (outages.includes(heading) ? "longestOutage" : "notServed");
     const size = named.has(column)
-      ? sizes[key]!(facts)
+      ? sizes[key]!(facts, result)
       : key === "notServed"
         ? measureUnserved(sides)
         : measureOutages(sides.map(({ outage }) => outage));

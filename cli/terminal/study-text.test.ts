@@ -244,7 +244,7 @@ test("a case whose values behave alike takes one row, and each case has its answ
   t.regex(text, /^✖ b .*misses an expectation\s+on\s+3\s+of\s+9\s+runs/ms);
   t.regex(
     text,
-    /a: expectations met on the \d+ seeds? that ran with v = 2, 20, 60\.\s+b: .* 2,\s20,\sbut\snot\s60/s,
+    /a: expectations met on the \d+ seeds? that ran with v = 2, 20, 60\.\s+b: only v = 2,\s20\smeets\s.*\sand\snot\s60/s,
   );
   t.regex(text, /b +2 .*\n +b +20 .*\n +b +60 /);
 });

@@ -29,6 +29,7 @@ export function summarizeStudy(study: Study, options: StudySummaryOptions): Resu
   return {
     layout: { ...layout, lines: [...layout.lines, ...notes.map(toNote)] },
     answer: { tone, label, verdict, details: [details.filter(Boolean).join(" ")] },
-    expectationAnswer: layout.answer,
+    // If only a guarantee failed, the values that meet the expectations are not the answer.
+    expectationAnswer: verdict === "broken" && !isExplained ? undefined : layout.answer,
   };
 }

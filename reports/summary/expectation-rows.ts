@@ -27,7 +27,10 @@ export function countExpectations(all: readonly ExpectationRow[]): string | unde
   const subject =
     rows.length === 1 ? "The expectation" : `${length} of ${countOf(rows.length, "expectation")}`;
   const hasViolation = all.some((row) => row.isGuarantee && row.verdict === "broken");
-  return `${subject} ${result}${hasViolation ? `, ${worst === "broken" ? "and" : "but"} a guarantee was violated` : ""}.`;
+  if (!hasViolation) return `${subject} ${result}.`;
+  return worst === "broken"
+    ? `${subject} ${result}, and a guarantee was violated.`
+    : `A guarantee was violated. ${subject} ${result}.`;
 }
 
 /** Cases with the same results share their rows. */

@@ -27,22 +27,28 @@ test("a short cell keeps lost data, a wrong result and a failed check beside any
       const cell = createCell(blocked, { scorecard, verdict: "broken", ...stored });
       for (const omitsMinority of [true, false])
         t.regex(
-          abbreviateCell(cell, omitsMinority),
+          abbreviateCell(cell, omitsMinority).text,
           /3 writes lost; not linearizable;.* check failed$/,
         );
     }
-  t.is(abbreviateCell(createCell([], { verdict: "unknown" }), false), "none seen; check undecided");
+  t.is(
+    abbreviateCell(createCell([], { verdict: "unknown" }), false).text,
+    "none seen; check undecided",
+  );
 });
 
 test("a short cell omits only the unavailability that the note on partitions states", (t) => {
   const cell = createCell(minority, { cap: { text: "CP" } });
-  t.is(abbreviateCell(cell, true), "only in zone a");
-  t.is(
-    abbreviateCell(cell, false),
-    "until the fault ends in zone a; reads unavailable in zone a; CP",
-  );
-  t.is(
-    abbreviateCell(createCell([...minority, "b read"]), true),
-    "only in zone a; reads unavailable in zone b",
-  );
+  const omitted = "until the fault ends in zone a";
+  t.deepEqual(abbreviateCell(cell, true), { text: "only in zone a", omitted });
+  t.deepEqual(abbreviateCell(cell, false), {
+    text: "until the fault ends in zone a; reads unavailable in zone a; CP",
+  });
+  t.deepEqual(abbreviateCell(createCell([...minority, "b read"]), true), {
+    text: "only in zone a; reads unavailable in zone b",
+    omitted,
+  });
+  t.deepEqual(abbreviateCell(createCell([...minority, "b write"]), true), {
+    text: "until the fault ends",
+  });
 });

@@ -44,6 +44,8 @@ export function listDamage({
 const verdictTexts = { holds: "", broken: "check failed", unknown: "check undecided" };
 
 /**
+ * `omitted` is the outage that the text leaves to a note. A page adds it, because it decides the color.
+ *
  * @param omitsMinority a note says that the zones that were cut off were unavailable
  * @param healthy the column's cell without faults
  */
@@ -51,14 +53,14 @@ export function abbreviateCell(
   cell: MatrixCell,
   omitsMinority: boolean,
   healthy?: MatrixCell,
-): string {
+): { readonly text: string; readonly omitted?: string } {
   const { facts, cap, summary, verdict, effects = [] } = cell;
   const join = (parts: readonly (string | false | undefined)[]) =>
     [...new Set([...parts, verdictTexts[verdict]])].filter(Boolean).join("; ");
   // An outage that also occurs without faults does not end with the fault, as the summary explains.
   const isAlwaysBlocked = healthy && listRunning(healthy).some(({ share }) => share);
   if (facts === undefined || listRunning(cell).length === 0 || isAlwaysBlocked)
-    return join([...summary.split("; "), ...listDamage(cell)]);
+    return { text: join([...summary.split("; "), ...listDamage(cell)]) };
   const omitted = omitsMinority ? listCutOff(cell) : [];
   const [readers, writers] = [listRunning(cell, "read"), listRunning(cell, "write")];
   const writes = describeWrites(cell, omitted);
@@ -77,7 +79,7 @@ export function abbreviateCell(
     : requests?.isDelayedByFault && `waits up to ${lengthText(requests.longestWait)}`;
   // A replica's lag does not matter to clients while no write succeeds.
   const isStopped = writers.length > 0 && writers.every(({ share }) => share === 1);
-  return join([
+  const text = join([
     writes || describeNoOutage(cell),
     ...listDamage(cell),
     reads,
@@ -86,6 +88,14 @@ export function abbreviateCell(
     ...effects.filter((each) => !(isStopped && each === staleReplica)),
     cap && (omitted.length === 0 || cap.text !== "CP") && formatCapLabel(cap.text),
   ]);
+  const stopped = writers.filter(({ share }) => share);
+  const isStated =
+    stopped.length > 0 &&
+    (stopped.length === writers.length || stopped.some((it) => !omitted.includes(it)));
+  const place = nameZones(omitted, listRunning(cell));
+  return omitted.length === 0 || isStated
+    ? { text }
+    : { text, omitted: `until the fault ends${place}` };
 }
 
 function describeNoOutage(cell: MatrixCell): string {

@@ -22,7 +22,7 @@ export function createMatrixScorecards(
     return divided.some(({ cap }) => cap?.text === "CP") && divided.every(stopsMinority);
   });
   const healthy = cells.filter(({ row }) => row === healthyRow);
-  function toRow(...similar: (readonly MatrixCell[])[]): ScorecardRow {
+  function toRow(similar: readonly (readonly MatrixCell[])[], isBrief = false): ScorecardRow {
     const own = similar[0]!;
     const [role, otherRole] = new Set(own.map((each) => each.role ?? ""));
     const toCell = (cell: MatrixCell): ScorecardCell => {
@@ -32,10 +32,21 @@ export function createMatrixScorecards(
       const failure = verdict === "holds" ? "" : ` (${verdict}${isStated ? "" : `: ${reason}`})`;
       const prefix = otherRole !== undefined && cell.role ? `(${cell.role}) ` : "";
       const usual = healthy.find(({ column }) => column === cell.column);
-      const brief = prefix + abbreviateCell(cell, cpColumns.includes(cell.column), usual);
+      const { text: abbreviated, omitted } = abbreviateCell(
+        cell,
+        cpColumns.includes(cell.column),
+        usual,
+      );
+      const brief = prefix + abbreviated;
       const text = `${prefix}${cap ? `${formatCapLabel(cap.text)}: ` : ""}${summary}${failure}`;
       const replay = formatReplay && { file: cell.file, command: formatReplay(cell) };
-      const shown = { tone: getCellTone(cell), text, brief, replay };
+      const shown = {
+        tone: getCellTone(cell),
+        text,
+        brief,
+        replay,
+        ...(isBrief && omitted && { detail: omitted }),
+      };
       if (
         verdict === "holds" &&
         shown.tone === "degraded" &&
@@ -92,13 +103,13 @@ export function createMatrixScorecards(
   const notable = rows.filter(isNotable);
   const groups = [...groupBy(notable, getSimilarityKey).values()];
   return {
-    main: { ...grid, rows: notable.map((row) => toRow(row)) },
+    main: { ...grid, rows: notable.map((row) => toRow([row])) },
     brief: {
       ...grid,
-      rows: groups.map((similar) => toRow(...similar)),
+      rows: groups.map((similar) => toRow(similar, true)),
       notes: [sentences, legend].flat(),
     },
-    others: { ...grid, rows: others.map((row) => toRow(row)), notes: [] },
+    others: { ...grid, rows: others.map((row) => toRow([row])), notes: [] },
   };
 }
 

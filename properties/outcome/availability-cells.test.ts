@@ -39,7 +39,6 @@ testRule(
       {
         tone: "unknown",
         text: "None seen",
-        detail: "details",
         explanation: "the requests do not rule out an outage of up to 250 ms",
       },
     ],
@@ -52,7 +51,6 @@ testRule(
       { outage, endsInOutage: true },
       like({
         text: "3 s, and one unfinished",
-        detail: "details",
         explanation: "writes unavailable for 3 s",
       }),
     ],

@@ -59,7 +59,7 @@ export function describeOutageCell(result: MeasuredCase): ScorecardCell | undefi
   const text = `${cell.text}${side}${isOtherOpen ? ", and one unfinished" : ""}`;
   const explanation = describeOutages(facts)!;
   const isPlain = explanation === `writes unavailable for ${text}`;
-  return { ...cell, text, ...(!isPlain && { detail: "details", explanation }) };
+  return { ...cell, text, ...(!isPlain && { explanation }) };
 }
 
 /** @param upper the length of an outage that the requests neither show nor rule out */
@@ -69,7 +69,7 @@ function describeNoOutage(upper: number): ScorecardCell {
   const explanation = Number.isFinite(upper)
     ? `the requests do not rule out an outage of up to ${lengthText(upper)}`
     : "the requests do not rule out an outage at the end of the workload";
-  return { ...cell, tone: "unknown", detail: "details", explanation };
+  return { ...cell, tone: "unknown", explanation };
 }
 
 export const outageColumn: Column = { heading: "Write outage", describe: describeOutageCell };

@@ -67,7 +67,7 @@ function renderCell(
     cell.text &&
     markup`<b>${isColored && `${toneSymbols[tone!]}\u00a0`}${keepShort(cell.text)}</b>`;
   const note = explanation
-    ? markup`<details class="under"><summary>${detail}</summary>${explanation}</details>`
+    ? markup`<details class="under"><summary>${detail ?? "details"}</summary>${explanation}</details>`
     : detail && markup`<span class="under">${detail}</span>`;
   return markup`<td class="is-${tone ?? "plain"}${cell.isTransient && " is-transient"}" data-heading="${heading}">${replay ? markup`<details><summary>${text}</summary>${linkFile(replay.file)} <code>${replay.command}</code></details>` : text}${picture && drawCellPicture(picture)}${hasOwnAxes && drawCellAxis(picture)}${note}</td>`;
 }

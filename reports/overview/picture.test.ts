@@ -24,7 +24,7 @@ const render = (
 ) => renderOverviewPicture(createRecording(cases, rest), named);
 
 testRule(
-  "up to six lead or named cases are drawn in their own order",
+  "up to six cases are drawn in their own order, and the lead and named ones are among them",
   (count: number, main: number, named: number[]) =>
     listCaptions(
       render(Array(count).fill({}), { lead: { ...availability.lead, cases: [main] } }, named)
@@ -32,7 +32,8 @@ testRule(
     ).join(""),
   [
     [1, 0, [], ""],
-    [3, 2, [0], "AC"],
+    [3, 2, [0], "ABC"],
+    [8, 6, [7], "ABCDGH"],
     [7, 6, [], "ABCDEG"],
   ],
 );

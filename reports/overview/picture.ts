@@ -42,14 +42,23 @@ export interface OverviewPicture {
   readonly charts: string;
 }
 
-/** @param answerCases the indexes of the cases that the answer names. If it names none, all are drawn. */
+/**
+ * Draws a chart for each row of the scenario's table.
+ *
+ * @param answerCases the indexes of the cases that the answer names, which come first if not all fit
+ */
 export function renderOverviewPicture(
   { result, cases: recordings }: RunRecording,
   answerCases: readonly number[],
 ): OverviewPicture {
   const { caseIndex = [], incident } = findHeadlineIncident(result) ?? {};
-  const others = answerCases.length > 0 ? answerCases : [...recordings.keys()];
-  const indexes = [...new Set([caseIndex, selectLeadCases(result), others].flat())];
+  const ranked = [caseIndex, selectLeadCases(result), answerCases, [...recordings.keys()]].flat();
+  // A control can turn one case into another.
+  const identify = (index: number) => {
+    const each = result.cases[index]!;
+    return `${getCaseLabel(result, each)} ${each.fingerprint}`;
+  };
+  const indexes = Array.from(Map.groupBy(ranked, identify).values(), ([first]) => first!);
   const cases = recordings.map((each, index) => createCaseView(each, index + 1, recordings.length));
   const leadCases = indexes.slice(0, maxCharts).map((index) => cases[index]!);
   const main = leadCases[0]?.recording;

@@ -51,7 +51,7 @@ answer:
     after its leader crashed.
   cause:
     case: underprovisioned GSI
-    text: Updates wait in a queue, and a full queue throttles the table's writes.
+    text: Updates queue for up to {indexLagMax} with {indexWcu} WCU, and a full queue throttles the table.
 headline: [GSI leader crash, underprovisioned GSI]
 picture: lag
 metrics: [indexLagP50, indexLagMax, staleQueries, throttling, requestsFailed]

@@ -39,9 +39,9 @@ answer:
   result:
     case: one hot key
     text: One key lives in one partition, which sustains 1,000 WCU after a brief burst.
-  cause:
-    case: one hot key
-    text: The table has {wcu} WCU, and the key gets writes of 50 WCU at {rate}.
+  cause: >-
+    Of the writes of 50 WCU at {rate}, a table with {wcu} WCU throttled {throttledShare of one hot key}
+    with one key, and {throttledShare of key in 50 shards} with {shards as shard}.
 metrics: [throttling]
 picture: throttling
 demonstration: true

@@ -31,8 +31,8 @@ answer:
     a leader's crash left {outage of leader crash}, and a follower's crash left {outage of follower crash}.
     Cutting a follower off from the leader caused {electionsStarted as election of follower cut off}
   result:
-    case: leader crash
-    text: For {longestOutage} when the leader crashes.
+    - For {longestOutage of leader crash} when the leader crashes.
+    - Cutting off a follower left {outage of follower cut off}.
   cause:
     case: leader crash
     text: A follower must detect the failure ({detection}) and outwait the old lease ({lease}). The longer assumed wait usually decides.

@@ -53,10 +53,10 @@ answer:
     - With three, one crash stopped writes for {longestOutage of W=3, one down}.
   cause:
     case: W=2, one down
-    text: With two, every majority has the write, and one replica can fail.
+    text: At W={quorum}, one crash left {outage}. A write is safe once a majority has it.
 headline: ["W=2, one down", "W=1, failover"]
 picture: animation
-metrics: [lost, requestsFailed]
+metrics: [lost, longestOutage]
 demonstration:
   comparedQuestion: Does a failover lose acknowledged writes?
   # Several databases do not fail over in 3 s, so their leader is partitioned briefly and then crashes.

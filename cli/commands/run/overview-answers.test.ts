@@ -63,8 +63,8 @@ const phrases: Record<string, (rows: readonly Row[]) => readonly string[]> = {
     `up to ${small!.cells[1]} ${small!.name.replace("GSI ", "")}`,
   ],
   "hot-partition-throttling": ([one, sharded]) => [
-    `throttled ${one!.cells[0]!.replace("None", "0 %")} with one key`,
-    `and ${sharded!.cells[0]!.replace("None", "0 %")} ${sharded!.name.replace("key in", "with")}`,
+    `throttled ${one!.cells[0]!.replace("None", "0 %")},`,
+    `or ${sharded!.cells[0]!.replace("None", "0 %")} ${sharded!.name.replace("key in", "with")}`,
   ],
 };
 

@@ -36,7 +36,7 @@ answer:
     DynamoDB with {dynamodbReads} reads {cap of DynamoDB}, Dynamo {cap of Dynamo R1W1},
     and Cassandra at {level} {cap of Cassandra ONE}
   result: >-
-    In a partition of {partition}, DynamoDB with {dynamodbReads} reads {cap of DynamoDB}, Dynamo {cap of Dynamo R1W1},
+    Partitioned for {partition}, DynamoDB with {dynamodbReads} reads {cap of DynamoDB}, Dynamo {cap of Dynamo R1W1},
     and Cassandra at {level} {cap of Cassandra ONE}.
   cause:
     case: DynamoDB

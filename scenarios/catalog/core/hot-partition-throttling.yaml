@@ -40,8 +40,8 @@ answer:
     case: one hot key
     text: One key lives in one partition, which sustains 1,000 WCU after a brief burst.
   cause: >-
-    Of the writes of 50 WCU at {rate}, a table with {wcu} WCU throttled {throttledShare of one hot key}
-    with one key, and {throttledShare of key in 50 shards} with {shards as shard}.
+    Of 50 WCU writes at {rate}, a {wcu} WCU table throttled {throttledShare of one hot key},
+    or {throttledShare of key in 50 shards} with {shards as shard}.
 metrics: [throttling]
 picture: throttling
 demonstration: true

@@ -35,7 +35,7 @@ answer:
     - Cutting off a follower left {outage of follower cut off}.
   cause:
     case: leader crash
-    text: A follower must detect the failure ({detection}) and outwait the old lease ({lease}). The longer assumed wait usually decides.
+    text: "Failover usually takes the longer assumed wait: failure detection ({detection}) or the old lease ({lease})."
 metrics: [longestOutage, failovers]
 demonstration: { comparedQuestion: How long do writes stop when the leader crashes? }
 

@@ -29,13 +29,13 @@ test.serial(
     ]);
     for (const row of [
       "follower crash | none seen | 0",
-      "W=1, failover | 23 | none",
+      "W=1, failover | 23 | 1.83 s to 2.03 s with rollback",
       "DynamoDB | 1.6 % | 100 % | none",
       "healthy GSI | 8.01 ms | 70.1 ms | 5 of 29 | none",
     ])
       t.true(text.includes(`\n  ${row}\n`), row);
     const prose = text.replaceAll(/\s+/g, " ");
-    t.regex(prose, /For 1\.92 s when the leader crashes\. .* outwait the old lease \(2 s\)/);
+    t.regex(prose, /For 1\.92 s when the leader crashes\. .* or the old lease \(2 s\)/);
     t.regex(prose, /Cassandra's driver can send a third of the minority's requests to unreachable/);
     t.regex(prose, /One key lives in one partition/);
     t.notRegex(text, /✖|checks? passed/);

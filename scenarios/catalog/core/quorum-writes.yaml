@@ -53,7 +53,7 @@ answer:
     - With three, one crash stopped writes for {longestOutage of W=3, one down}.
   cause:
     case: W=2, one down
-    text: At W={quorum}, one crash left {outage}. Writes to a majority survive a failover.
+    text: At W={quorum}, one crash left {outage}. Majority writes survive failovers.
 headline: ["W=2, one down", "W=1, failover"]
 picture: animation
 metrics: [lost, longestOutage]

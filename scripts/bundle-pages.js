@@ -13,6 +13,7 @@ import { root } from "./paths.js";
 const scripts = [
   "report",
   "player",
+  "plain-page",
   "list",
   "search",
   "sweep",

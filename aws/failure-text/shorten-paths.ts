@@ -3,6 +3,7 @@
 import { existsSync, statSync } from "node:fs";
 import { dirname, isAbsolute, win32 } from "node:path";
 import { pathToFileURL } from "node:url";
+import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
 import { escapeRegExp } from "../../sim/parts/text/escape-regexp.ts";
 import { getRelativePath, toPortablePath } from "../files/portable-path.ts";
 
@@ -15,6 +16,31 @@ const spellings: readonly ((path: string) => string)[] = [
 ];
 
 const pathInText = /(?<![\w.])(?:\/|[A-Z]:[\\/])[^\s"'`,:#()[\]{}/][^\s"'`,:#()[\]{}]*/g;
+
+/** Removes the name of a table from a path such as `tables.yaml#orders`. */
+const listFiles = (paths: readonly (string | undefined)[]): string[] =>
+  paths.flatMap((path) => path?.replace(/#[^#/\\]+$/, "") ?? []);
+
+const isShortened = (path: string): boolean => win32.isAbsolute(path) && dirname(path) !== path;
+
+function findPathInside(directory: string, path: string): string | undefined {
+  const inside = getRelativePath(directory, path) || ".";
+  const isInside = isAbsolute(path) && !inside.startsWith("..") && !isAbsolute(inside);
+  return isInside && dirname(directory) !== directory ? inside : undefined;
+}
+
+/** Says where a page's commands run, if `shortenPaths` leaves only the names of some of their inputs. */
+export function describeMovedInputs(
+  directory: string,
+  inputs: readonly (string | undefined)[],
+): string | undefined {
+  const names = listFiles(inputs)
+    .filter((path) => isShortened(path) && findPathInside(directory, path) === undefined)
+    .map((path) => win32.basename(path));
+  return names.length === 0
+    ? undefined
+    : `Run this page's commands in a folder that contains ${joinWithAnd([...new Set(names)])}.`;
+}
 
 /**
  * Shortens each absolute path in the strings of plain data. A path inside `directory` becomes
@@ -33,17 +59,10 @@ export function shortenPaths<Data>(
     return text;
   });
   const files = [...mentioned].filter((path) => existsSync(path) && statSync(path).isFile());
-  const paths = new Set([
-    ...known.flatMap((path) => path?.replace(/#[^#/\\]+$/, "") ?? []),
-    ...files,
-  ]);
+  const paths = new Set([...listFiles(known), ...files]);
   const replacements = new Map<string, string>();
-  for (const path of [...paths].filter(
-    (each) => win32.isAbsolute(each) && dirname(each) !== each,
-  )) {
-    const inside = getRelativePath(directory, path) || ".";
-    const isInside = isAbsolute(path) && !inside.startsWith("..") && !isAbsolute(inside);
-    let short = isInside && dirname(directory) !== directory ? inside : win32.basename(path);
+  for (const path of [...paths].filter(isShortened)) {
+    let short = findPathInside(directory, path) ?? win32.basename(path);
     // Different files keep different names, and a name must not look like a flag or YAML syntax.
     while (paths.has(short) || !/^[\p{L}\w.]/u.test(short)) short = `./${short}`;
     paths.add(short);

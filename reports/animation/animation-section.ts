@@ -68,7 +68,7 @@ export const renderAnimationSection = (input: AnimationInput): Markup =>
 `;
 
 export interface AnimationOptions {
-  /** A CSS identifier that is unique on the page. Only IDs that start with "film" use the URL. */
+  /** A CSS identifier that is unique on the page. Only the ID "film" uses the URL. */
   readonly id: string;
   /** Replaces the animation's own title. */
   readonly title?: string;

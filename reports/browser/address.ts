@@ -7,13 +7,16 @@ export type AddressValues = Readonly<Record<string, string | number | undefined>
 
 export interface AddressOptions {
   /** The ID of the element to scroll to. By default the anchor stays, and "" removes it. */
-  readonly anchor?: string;
+  readonly anchor?: string | undefined;
   /** Adds a history entry, so that the Back button undoes the change. */
   readonly addsEntry?: boolean;
 }
 
 /** A longer view is kept only in the history entry, so it survives a reload but cannot be shared. */
 export const maxFragmentLength = 16_000;
+
+/** The playground's address is its scenario, so the report inside it keeps no view there. */
+export const hasOwnView = (): boolean => !document.querySelector("[data-keeps-url]");
 
 /** Returns the fragment without its "#", and still percent-encoded. */
 export const readFragment = (): string => history.state ?? location.hash.slice(1);

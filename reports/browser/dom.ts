@@ -1,5 +1,8 @@
 /** DOM helpers for the page scripts. */
 
+/** The width in pixels at which charts are drawn for a sheet of paper. */
+export const printWidth = 720;
+
 export const selectAll = <Found extends Element = HTMLElement>(
   selector: string,
   root: ParentNode = document,
@@ -31,16 +34,6 @@ export function appendSvg(
   const element = document.createElementNS(parent.namespaceURI, tag);
   setAttributes(element, attributes);
   return parent.appendChild(element);
-}
-
-/** Returns the decoded URL fragment without its "#". A malformed one is returned as it is. */
-export function readFragment(): string {
-  const fragment = location.hash.slice(1);
-  try {
-    return decodeURIComponent(fragment);
-  } catch {
-    return fragment;
-  }
 }
 
 export const splitWords = (text: string): string[] =>

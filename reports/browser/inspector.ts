@@ -17,6 +17,8 @@ import {
 } from "../inspector/request-details.ts";
 import { markup } from "../text/escape.ts";
 import { fromDeltas } from "../viewer/request-table.ts";
+import { hasOwnView, parseAddress, readFragment, updateAddress } from "./address.ts";
+import { keepFields } from "./address-fields.ts";
 import { findEnclosing, nameFileInCommands, selectAll, splitWords } from "./dom.ts";
 import { readData } from "./page-data.ts";
 import { findTimeline, reveal } from "./panels.ts";
@@ -93,6 +95,7 @@ function mountCase(inspector: HTMLElement): void {
     find("[type=search]")!,
   ];
   let rows: number[] = [];
+  const rowKey = `row-${number}`;
   let first = 0;
 
   function markSelection(): void {
@@ -105,6 +108,7 @@ function mountCase(inspector: HTMLElement): void {
   function showPage(start: number): void {
     if (start < 0 || start >= Math.max(1, rows.length)) return;
     first = start;
+    if (hasOwnView()) updateAddress({ [rowKey]: first === 0 ? undefined : first + 1 });
     const page = rows.slice(first, first + pageLength);
     list.innerHTML = renderList(readCase(number), page, parseId(search.value));
     find("output")!.value =
@@ -115,14 +119,20 @@ function mountCase(inspector: HTMLElement): void {
       button.hidden = rows.length <= pageLength;
     markSelection();
   }
-  function filter(): void {
+  function filter(start = 0): void {
     rows = findRows(
       readCase(number),
       search.value,
       find("input:checked")?.value ?? "all",
       find("select")?.value ?? "",
     );
-    showPage(0);
+    showPage(start < rows.length ? start : 0);
+  }
+  /** The list is drawn on demand, at the page that the address names. */
+  function drawList(): void {
+    const row = Number(parseAddress().values.get(rowKey));
+    if (list.childElementCount === 0)
+      filter(row > 0 ? Math.floor((row - 1) / pageLength) * pageLength : 0);
   }
   function showSelection(): void {
     if (!inspector.isConnected) return;
@@ -135,7 +145,7 @@ function mountCase(inspector: HTMLElement): void {
       op === undefined ? renderEventCard(data, ev!) : renderRequestCard(data, op)
     ).markup;
     nameFileInCommands(card);
-    if (list.childElementCount === 0) filter();
+    drawList();
     reveal(card);
     // The list keeps the focus, so that the reader can go on to the next request.
     if (list.contains(document.activeElement))
@@ -147,8 +157,16 @@ function mountCase(inspector: HTMLElement): void {
 
   for (const controls of selectAll(".request-filters,.request-pages", inspector))
     controls.hidden = false;
-  panel.addEventListener("toggle", filter, { once: true });
-  inspector.addEventListener("input", filter);
+  panel.addEventListener("toggle", drawList, { once: true });
+  const selectFields = (selector: string) => selectAll<HTMLInputElement>(selector, inspector);
+  keepFields(
+    {
+      [`find-${number}`]: [search],
+      [`result-${number}`]: selectFields("[type=radio]"),
+      [`among-${number}`]: selectFields("select"),
+    },
+    () => filter(),
+  );
   inspector.addEventListener("click", (event) => {
     const { request, page, zoom } = findEnclosing(event, "[data-request],button")?.dataset ?? {};
     if (page) showPage(first + Number(page) * pageLength);
@@ -181,7 +199,8 @@ function mountCase(inspector: HTMLElement): void {
   // A link to the current selection changes nothing, but the reader may have left its panel.
   document.addEventListener("click", (event) => {
     const link = findEnclosing(event, "a[href*='op=']");
-    if (link?.getAttribute("href") === location.hash && !event.defaultPrevented) showSelection();
+    if (link?.getAttribute("href") === `#${readFragment()}` && !event.defaultPrevented)
+      showSelection();
   });
   showSelection();
 }

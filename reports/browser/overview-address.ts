@@ -1,37 +1,53 @@
 /** Keeps the chosen values of an overview in its address, as in `#scenario-2&scenario-2.quorum=1`. */
 
+import { formatFragment, parseAddress, updateAddress } from "./address.ts";
+import { disclosureKeys } from "./disclosures.ts";
 import { getById, selectAll } from "./dom.ts";
 
 const inputs = selectAll<HTMLInputElement>(".try input");
 
 const getKey = (input: HTMLInputElement) => `${input.closest("section")!.id}.${input.dataset.name}`;
 
-function formatFragment(anchor: string): string {
-  const values = inputs
-    .filter(({ checked, defaultChecked }) => checked && !defaultChecked)
-    .map((input) => new URLSearchParams({ [getKey(input)]: input.value }));
-  return [anchor, ...values].join("&");
-}
+const listOwnKeys = () =>
+  [...parseAddress().values.keys()].filter((key) => !disclosureKeys.some((each) => each === key));
+
+/** Returns the chosen values, and removes the others that the address has. */
+const listValues = () =>
+  Object.fromEntries([
+    ...listOwnKeys().map((key) => [key, undefined]),
+    ...inputs
+      .filter(({ checked, defaultChecked }) => checked && !defaultChecked)
+      .map((input) => [getKey(input), input.value]),
+  ]);
 
 /** Adds the chosen values to the links within the page, and to the playground's way back. */
 export function updateLinks(): void {
+  const format = (anchor: string) =>
+    formatFragment({ ...listValues(), open: undefined, closed: undefined }, anchor);
   for (const link of selectAll("a[href^='#']"))
-    link.setAttribute("href", formatFragment(link.getAttribute("href")!.split("&")[0]!));
+    link.setAttribute(
+      "href",
+      `#${format(parseAddress(link.getAttribute("href")!.slice(1)).anchor)}`,
+    );
   for (const link of selectAll<HTMLAnchorElement>("a[data-playground]"))
-    link.search = formatFragment(link.closest("section")!.id);
+    link.search = format(link.closest("section")!.id);
 }
 
 export function writeAddress(anchor: string): void {
   getById("address-alert").textContent = "";
-  history.replaceState(null, "", `#${formatFragment(anchor)}`);
+  updateAddress(listValues(), { anchor });
 }
 
 /** Selects the values of the address, and reports those that the page does not offer. */
 export function readAddress(): void {
-  const entries = [...new URLSearchParams(location.hash.slice(1))];
-  const anchor = entries[0]?.[1] === "" ? document.getElementById(entries[0][0]) : null;
+  const address = parseAddress();
+  const anchor = document.getElementById(address.anchor);
+  const entries = [
+    ...(address.anchor && !anchor ? [[address.anchor, ""] as const] : []),
+    ...[...address.values].filter(([key]) => listOwnKeys().includes(key)),
+  ];
   for (const input of inputs) input.checked = input.defaultChecked;
-  const problems = entries.slice(anchor ? 1 : 0).flatMap(([key, value]) => {
+  const problems = entries.flatMap(([key, value]) => {
     const choices = inputs.filter((input) => getKey(input) === key);
     const chosen = choices.find((input) => input.value === value);
     if (chosen) {

@@ -1,5 +1,6 @@
 /** Reruns a scenario of the overview in a worker when one of its controls changes. */
 
+import { onAddressChange } from "./address.ts";
 import { getById, readJson, selectAll } from "./dom.ts";
 import { readAddress, updateLinks, writeAddress } from "./overview-address.ts";
 import { markChanges } from "./overview-changes.ts";
@@ -140,6 +141,6 @@ if ("DecompressionStream" in window) {
     updateLinks();
     for (const update of updates) update();
   };
-  addEventListener("hashchange", followAddress);
+  onAddressChange(followAddress);
   followAddress();
 }

@@ -1,7 +1,8 @@
 /** Switches between the cases of a report, and draws collapsed panels when they are opened. */
 
+import { keepDisclosures } from "./disclosures.ts";
 import { selectAll } from "./dom.ts";
-import { setView } from "./view-state.ts";
+import { onViewChange, setView } from "./view-state.ts";
 
 const cases = selectAll(".case");
 const switcher = document.querySelector<HTMLSelectElement>("#case-switcher");
@@ -76,7 +77,6 @@ function switchCase(id: string): void {
     op: undefined,
     ev: undefined,
     incident: undefined,
-    film: undefined,
   });
 }
 
@@ -92,6 +92,11 @@ export function enablePanels(): void {
     },
     true,
   );
+  onViewChange((view, previous) => {
+    const section = view.case !== previous.case && document.getElementById(`case-${view.case}`);
+    if (section) selectCase(section);
+  });
+  keepDisclosures(setOpen);
   expandButton?.addEventListener("click", () => {
     const panels = listExpandablePanels();
     const isOpen = panels.some((panel) => !panel.open);

@@ -6,15 +6,20 @@
  * element.
  */
 
-import { findEnclosing, readFragment, selectAll } from "./dom.ts";
+import { hasOwnView, onAddressChange, parseAddress, updateAddress } from "./address.ts";
+import { findEnclosing, selectAll } from "./dom.ts";
 
 const findControl = (section: HTMLElement, name: string): HTMLInputElement =>
   section.querySelector(`.film-${name}`)!;
 
 const listSteps = (section: HTMLElement) => selectAll(".film-strip li", section);
 
-/** Holds the position of one animation, in seconds, and shows the matching frame and caption. */
-function createPlayback(section: HTMLElement) {
+/**
+ * Holds the position of one animation, in seconds, and shows the matching frame and caption.
+ *
+ * @param onStop is called when the animation stops playing
+ */
+function createPlayback(section: HTMLElement, onStop: () => void) {
   // `data-steps` holds two playback times per step: its start, and the time at which all of its
   // events are visible.
   const boundaries = section.dataset.steps!.split(" ").map(Number);
@@ -72,11 +77,15 @@ function createPlayback(section: HTMLElement) {
         seconds + ((now - previousFrameTime) / 1000) * Number(findControl(section, "speed").value),
       );
     previousFrameTime = now;
-    if (isAtEnd() || !section.checkVisibility()) pause();
+    if (!section.checkVisibility()) pause();
+    else if (isAtEnd()) toggle();
     else frameRequest = requestAnimationFrame(onFrame);
   }
   function toggle(): void {
-    if (frameRequest !== undefined) return pause();
+    if (frameRequest !== undefined) {
+      pause();
+      return onStop();
+    }
     if (isAtEnd() || isAtOpeningFrame) seek(0);
     previousFrameTime = undefined;
     findControl(section, "play").textContent = "❚❚ Pause";
@@ -95,39 +104,36 @@ function createPlayback(section: HTMLElement) {
     seekToStep(Number(section.dataset.key));
     isAtOpeningFrame = true;
   }
-  return { seek, pause, toggle, findStep, seekToStep, seekToEvent, showOpeningFrame };
+  /** Returns the step from 1, and the playback time unless that is the end of the step. */
+  const getPosition = () => ({
+    film: findStep() + 1,
+    frame: seconds === ends[findStep()] ? undefined : Number(seconds.toFixed(4)),
+  });
+  return { seek, pause, toggle, getPosition, seekToStep, seekToEvent, showOpeningFrame };
 }
 
 /** Connects the buttons, the keyboard and the URL to an animation. */
 function createPlayer(section: HTMLElement): void {
   section.classList.add("film-plays");
-  const { seek, pause, toggle, findStep, seekToStep, seekToEvent, showOpeningFrame } =
-    createPlayback(section);
-  const usesUrl = section.id.startsWith("film") && !section.closest("[data-keeps-url]");
+  const { seek, pause, toggle, getPosition, seekToStep, seekToEvent, showOpeningFrame } =
+    createPlayback(section, updateUrl);
+  const usesUrl = section.id === "film" && hasOwnView();
 
-  /** The other parts of the fragment belong to the page's charts. */
   function updateUrl(): void {
-    const others = location.hash
-      .slice(1)
-      .split("&")
-      .filter((part) => /^(?!film)\w+=/.test(part));
-    if (usesUrl)
-      history.replaceState(null, "", `#${[...others, `film=${findStep() + 1}`].join("&")}`);
+    if (usesUrl) updateAddress(getPosition(), { anchor: "" });
   }
   const move = (seekTo: (target: number) => void, target: number) => (): void => {
     seekTo(target);
     updateUrl();
   };
   const [showPrevious, showNext] = [move(seekToEvent, -1), move(seekToEvent, 1)];
-  function followLink(): boolean {
-    const match = usesUrl && /(?:^|&)film=(\d+)/.exec(readFragment());
-    if (!match) return false;
-    seekToStep(Number(match[1]) - 1);
-    if (section.closest("[hidden]")) return true;
-    for (let at = section.closest("details"); at; at = at.parentElement!.closest("details"))
-      at.open = true;
-    section.scrollIntoView();
-    return true;
+  function followLink(): void {
+    const { anchor, values } = parseAddress();
+    const [step, frame] = ["film", "frame"].map((key) => Number.parseFloat(values.get(key) ?? ""));
+    if (!usesUrl || !Number.isInteger(step)) return showOpeningFrame();
+    seekToStep(step! - 1);
+    if (Number.isFinite(frame)) seek(frame!);
+    if (!anchor) section.scrollIntoView();
   }
 
   findControl(section, "play").addEventListener("click", toggle);
@@ -138,6 +144,7 @@ function createPlayer(section: HTMLElement): void {
     pause();
     seek(Number(slider.value));
   });
+  slider.addEventListener("change", updateUrl);
   for (const [index, step] of listSteps(section).entries()) {
     step.querySelector("a")!.addEventListener("click", (event) => {
       event.preventDefault();
@@ -152,8 +159,8 @@ function createPlayer(section: HTMLElement): void {
     event.preventDefault();
     action();
   });
-  if (usesUrl) addEventListener("hashchange", followLink);
-  if (!followLink()) showOpeningFrame();
+  if (usesUrl) onAddressChange(() => section.isConnected && followLink());
+  followLink();
 }
 
 function startNewPlayers(): void {

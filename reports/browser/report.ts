@@ -1,13 +1,8 @@
 /** The script of a report: charts, panels, deep links and buttons. */
 
 import { convertPanelId } from "../../cli/migrations/report-links.ts";
-import {
-  enableCopyButtons,
-  findEnclosing,
-  nameFileInCommands,
-  readFragment,
-  readJson,
-} from "./dom.ts";
+import { onAddressChange, parseAddress, readFragment } from "./address.ts";
+import { enableCopyButtons, findEnclosing, nameFileInCommands, readJson } from "./dom.ts";
 import { mountInspector } from "./inspector.ts";
 import { enablePanels, findOrDraw, findTimeline, reveal } from "./panels.ts";
 import { getView } from "./view-state.ts";
@@ -17,14 +12,20 @@ import { drawForPrinting, mountViewer } from "./viewer.ts";
 function findElementOrAncestor(id: string): HTMLElement | null {
   const [, number] = /^case-(\d+)-timeline$/.exec(convertPanelId(id)) ?? [];
   if (number) return findTimeline(Number(number));
-  const parentId = id.slice(0, 80).replace(/[-=][^-=]*$/, "");
-  return findOrDraw(id) ?? (parentId === id ? null : findElementOrAncestor(parentId));
+  const parentId = id.slice(0, 80).replace(/-[^-]*$/, "");
+  // A comparison has one case, so the IDs of its panels have no prefix.
+  return (
+    findOrDraw(id) ??
+    findOrDraw(id.replace(/^case-1-/, "")) ??
+    (parentId === id ? null : findElementOrAncestor(parentId))
+  );
 }
 
 /** Returns the ID of the element that the URL fragment leads to. The inspector follows `op` and `ev`. */
 function findTargetId(): string | undefined {
-  const view = getView();
-  if (Object.keys(view).length === 0) return readFragment();
+  const [view, { anchor }] = [getView(), parseAddress()];
+  if (anchor) return anchor;
+  if (Object.keys(view).length === 0) return undefined;
   if (view.op !== undefined || view.ev !== undefined) return undefined;
   const panel = view.panel ?? (view.t === undefined ? "lead" : "timeline");
   return panel === "lead" ? undefined : `case-${view.case ?? 1}-${panel}`;
@@ -37,13 +38,13 @@ function followLink(): void {
   const target = id && findElementOrAncestor(id);
   if (!target) return;
   reveal(target);
-  (target.closest(".film") ?? target).scrollIntoView();
+  target.scrollIntoView();
 }
-addEventListener("hashchange", followLink);
+onAddressChange(followLink);
 // A link to the current fragment causes no hashchange, but the reader may have closed its panel.
 document.addEventListener("click", (event) => {
   const link = findEnclosing(event, "a[href^='#']");
-  if (link?.getAttribute("href") === location.hash && !event.defaultPrevented) followLink();
+  if (link?.getAttribute("href") === `#${readFragment()}` && !event.defaultPrevented) followLink();
 });
 
 enablePanels();

@@ -113,6 +113,16 @@ const hasSpread = ({ spreads }: ChartMetric) => spreads.some((each) => each?.run
 const describeRuns = (targets: readonly Target[]): string =>
   `Each dot is one run.${targets.some(({ isLowerBound }) => isLowerBound) ? " A triangle is a lower bound: the true value may be higher." : ""}`;
 
+const limitLine = {
+  stroke: "var(--failed)",
+  strokeWidth: 2,
+  strokeDasharray: "4 3",
+  className: "limits",
+};
+const listLimits = ({ limits }: ChartMetric) => limits.map(({ value }) => value);
+const describeLimit = ({ limits }: ChartMetric): string =>
+  limits.length > 0 ? " The red dashed line is the limit." : "";
+
 function createTrend(data: StudyData, metric: ChartMetric, width: number): StudyChart[] {
   const { points } = data;
   const [varied] = data.vary;
@@ -144,11 +154,20 @@ function createTrend(data: StudyData, metric: ChartMetric, width: number): Study
       ),
     ),
     drawRuns(targets, stroke),
+    Plot.ruleY(metric.limits, {
+      y: "value",
+      x1: ({ point }) => points[point]!.position[0]! - 0.5,
+      x2: ({ point }) => points[point]!.position[0]! + 0.5,
+      ...limitLine,
+    }),
     Plot.text(missing, { x: "x", text: () => "not measured", rotate: -90, fill: stroke }),
   ];
-  const [x, y] = [createValueScale(varied, width - 92), createMetricScale(metric, 5)];
+  const [x, y] = [
+    createValueScale(varied, width - 92),
+    createMetricScale(metric, 5, listLimits(metric)),
+  ];
   const title = `${metric.label} by ${varied.name}`;
-  const caption = `${describeRuns(targets)}${hasSpread(metric) ? " Lines join the medians and span the range." : ""} The values are evenly spaced.`;
+  const caption = `${describeRuns(targets)}${hasSpread(metric) ? " Lines join the medians and span the range." : ""}${describeLimit(metric)} The values are evenly spaced.`;
   return [
     { kind: "trend", title, caption, legend: keys, targets, options: { ...frame, x, y, marks } },
   ];
@@ -213,7 +232,6 @@ function createDistribution(data: StudyData, metric: ChartMetric, width: number)
     x: run.value,
     y: run.point + getJitter(run.seed) * 0.3,
   }));
-  const limits = metric.limits.map(({ value }) => value);
   const wraps = points.some(({ label }) => label.length * characterWidth > width - 150);
   const labels = points.map(({ label }, point) => {
     const spread = metric.spreads[point];
@@ -235,17 +253,14 @@ function createDistribution(data: StudyData, metric: ChartMetric, width: number)
       x: "value",
       y1: ({ point }) => point - 0.3,
       y2: ({ point }) => point + 0.3,
-      stroke: "var(--failed)",
-      strokeWidth: 2,
-      strokeDasharray: "4 3",
-      className: "limits",
+      ...limitLine,
     }),
     Plot.text(labels, { y: (_, point) => point - 0.42, frameAnchor: "left" }),
   ];
   return {
     kind: "distribution",
     title: metric.label,
-    caption: `${describeRuns(targets)}${hasSpread(metric) ? " The vertical bar is the median." : ""}${metric.limits.length > 0 ? " The dashed line is the limit." : ""}`,
+    caption: `${describeRuns(targets)}${hasSpread(metric) ? " The vertical bar is the median." : ""}${describeLimit(metric)}`,
     legend: [],
     targets,
     options: {
@@ -253,7 +268,11 @@ function createDistribution(data: StudyData, metric: ChartMetric, width: number)
       height: 32 + (wraps ? 72 : 50) * points.length,
       marginLeft: 20,
       marginBottom: 4,
-      x: { ...createMetricScale(metric, width / 130, limits), axis: "top", label: null },
+      x: {
+        ...createMetricScale(metric, width / 130, listLimits(metric)),
+        axis: "top",
+        label: null,
+      },
       y: { axis: null, domain: [points.length - 0.65, -0.65] },
       marks,
     },

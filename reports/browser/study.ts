@@ -3,8 +3,10 @@
 import { measureText } from "../../properties/metrics/measure-text.ts";
 import type { StudyData } from "../study/study-protocol.ts";
 import type { CsvCell } from "../text/csv.ts";
+import { onAddressChange, parseAddress, updateAddress } from "./address.ts";
+import { keepFields } from "./address-fields.ts";
 import { createToolbar } from "./chart-export.ts";
-import { appendSvg, enableCopyButtons, getById, readJson } from "./dom.ts";
+import { appendSvg, enableCopyButtons, getById, printWidth, readJson } from "./dom.ts";
 import {
   drawStudyChart,
   listStudyCharts,
@@ -17,10 +19,23 @@ const data = readJson<StudyData>("study-data");
 const container = getById("study-charts");
 const getField = (name: string) => getById<HTMLSelectElement>(`study-${name}`);
 const getMetric = () => data.metrics[getField("metric").selectedIndex]!;
-let { selected } = data;
+let selected = readSelection();
 let width = 0;
 /** Each function marks the selected run in one chart. */
 let markers: (() => void)[] = [];
+
+/** The address numbers the cases from 1. */
+function readSelection(): StudyData["selected"] {
+  const { values } = parseAddress();
+  const [number, seed] = ["case", "run"].map((key) => Number.parseInt(values.get(key) ?? "", 10));
+  const point = number! - 1;
+  return data.points[point] && Number.isSafeInteger(seed) ? { point, seed: seed! } : data.selected;
+}
+
+function choose(point: number, seed?: number): void {
+  select(point, seed);
+  updateAddress({ case: point + 1, run: selected.seed }, { anchor: "study" });
+}
 
 function select(
   point: number,
@@ -84,7 +99,7 @@ function createFigure(chart: StudyChart): HTMLElement {
       .map(locate)
       .map(({ cx, cy }) => Math.hypot(left + cx - clientX, top + cy - clientY));
     const nearest = targets[distances.indexOf(Math.min(...distances))];
-    if (nearest) select(nearest.point, nearest.seed);
+    if (nearest) choose(nearest.point, nearest.seed);
   };
   markers.push(() => {
     svg.querySelector(".selected-run")?.remove();
@@ -120,21 +135,27 @@ function createFigure(chart: StudyChart): HTMLElement {
   return figure;
 }
 
-function draw(): void {
-  width = container.clientWidth;
+function draw(chartWidth = container.clientWidth): void {
+  width = chartWidth;
   markers = [];
   const charts = listStudyCharts(data, getMetric(), width, getField("against").value);
   container.replaceChildren(...charts.map(createFigure));
   select(selected.point, selected.seed);
 }
 
-getField("metric").onchange = draw;
-getField("against").onchange = draw;
-getField("point").onchange = () => select(getField("point").selectedIndex);
-getField("run").onchange = () => select(selected.point, Number(getField("run").value));
+keepFields({ metric: [getField("metric")], against: [getField("against")] }, () => draw());
+onAddressChange(() => {
+  const { point, seed } = readSelection();
+  select(point, seed);
+});
+getField("point").onchange = () => choose(getField("point").selectedIndex);
+getField("run").onchange = () => choose(selected.point, Number(getField("run").value));
 getById("study-fields").hidden = false;
 enableCopyButtons();
 draw();
 new ResizeObserver(() => {
-  if (container.clientWidth > 0 && container.clientWidth !== width) requestAnimationFrame(draw);
+  if (container.clientWidth > 0 && container.clientWidth !== width)
+    requestAnimationFrame(() => draw());
 }).observe(container);
+addEventListener("beforeprint", () => draw(printWidth));
+addEventListener("afterprint", () => draw());

@@ -1,5 +1,6 @@
 /** Lets the reader of a sweep's page select a seed, in the grid or in the form, and shows the command that replays it. */
 
+import { onAddressChange, parseAddress, updateAddress } from "./address.ts";
 import { enableCopyButtons, getById, readJson, setAttributes } from "./dom.ts";
 
 /**
@@ -103,11 +104,7 @@ function select(position: CellPosition, updatesUrl: boolean): void {
   getById("replay").textContent = replay[0] + seed + replay[1];
   getById("page").hidden = !page;
   if (page) getById<HTMLAnchorElement>("page").href = page;
-  const query = new URLSearchParams({
-    ...(scenarios.length > 1 && { scenario: name }),
-    seed: String(seed),
-  });
-  if (updatesUrl) history.replaceState(null, "", `#${query}`);
+  if (updatesUrl) updateAddress({ scenario: scenarios.length > 1 ? name : undefined, seed });
 }
 
 const findCellIndex = (seed: number): number =>
@@ -156,7 +153,7 @@ enableCopyButtons();
 
 /** Handles #seed=211 and #scenario=leader-crash&seed=211. Returns whether the URL names a seed. */
 function followLink(): boolean {
-  const query = new URLSearchParams(location.hash.slice(1));
+  const query = parseAddress().values;
   const scenario = Math.max(
     0,
     scenarios.findIndex(({ name }) => name === query.get("scenario")),
@@ -166,7 +163,7 @@ function followLink(): boolean {
     select({ scenario, index: findCellIndex(seed) }, false);
   return query.has("seed");
 }
-addEventListener("hashchange", () => {
+onAddressChange(() => {
   if (followLink()) grid.scrollIntoView({ block: "nearest" });
 });
 const firstBroken = failedCells.find((cell) => readResult(cell).name !== "unknown");

@@ -1,6 +1,7 @@
-/** What the reader is looking at. It is kept in the URL fragment, so that a link restores it. */
+/** The case, incident, time range and request that the charts of a report show. */
 
 import { linkText } from "../../sim/parts/text/number-text.ts";
+import { hasOwnView, onAddressChange, parseAddress, updateAddress } from "./address.ts";
 import { findEnclosing } from "./dom.ts";
 
 /** Times are in µs here, and in seconds in the URL. */
@@ -13,19 +14,16 @@ export interface View {
   readonly t?: number | undefined;
   readonly op?: number | undefined;
   readonly ev?: number | undefined;
-  readonly film?: string | undefined;
   /** The panel in which the reader zoomed, such as "indexes". */
   readonly panel?: string | undefined;
 }
 
-const keys = ["case", "incident", "panel", "from", "until", "t", "op", "ev", "film"] as const;
+const keys = ["case", "incident", "panel", "from", "until", "t", "op", "ev"] as const;
 const isTime = (key: string): boolean => ["from", "until", "t"].includes(key);
-const isText = (key: string): boolean => ["incident", "film", "panel"].includes(key);
+const isText = (key: string): boolean => ["incident", "panel"].includes(key);
 
-function parseFragment(fragment = location.hash): View {
-  const parameters = new URLSearchParams(
-    fragment.slice(1).replace(/%26|%3D/gi, decodeURIComponent),
-  );
+function parseView(fragment?: string): View {
+  const parameters = parseAddress(fragment).values;
   const parsed: Record<string, string | number> = {};
   for (const key of keys) {
     const text = parameters.get(key) ?? "";
@@ -37,43 +35,41 @@ function parseFragment(fragment = location.hash): View {
   return from! < until! && Number.isSafeInteger(until) ? parsed : rest;
 }
 
-function writeFragment(): void {
-  const own = keys.flatMap((key) => {
-    const value = view[key];
-    if (value === undefined) return [];
-    return `${key}=${isTime(key) ? linkText(Number(value)) : encodeURIComponent(value)}`;
-  });
-  history.replaceState(null, "", `#${own.join("&")}`);
-}
-
-type Listener = (view: View, previous: View) => void;
+type Listener = (view: View, previous: View, isFromLink: boolean) => void;
 const listeners: Listener[] = [];
-/** The playground uses the fragment for its scenario. */
-const usesUrl = (): boolean => !document.querySelector("[data-keeps-url]");
-let view = usesUrl() ? parseFragment() : {};
+let view = hasOwnView() ? parseView() : {};
 
-export function replaceView(next: View): void {
+export function replaceView(next: View, isFromLink = true): void {
   const previous = view;
   view = next;
-  for (const listener of listeners) listener(view, previous);
+  for (const listener of listeners) listener(view, previous, isFromLink);
 }
 
 export const getView = (): View => view;
 
 /** Browsers limit how often the URL may change, so the steps of a gesture are `isTransient`. */
 export function setView(change: View, { isTransient = false } = {}): void {
-  replaceView({ ...view, ...change });
-  if (!isTransient && usesUrl()) writeFragment();
+  const next = { ...view, ...change };
+  if (!isTransient && hasOwnView()) {
+    const values = keys.map((key) => {
+      const value = next[key];
+      return [key, isTime(key) && value !== undefined ? linkText(Number(value)) : value];
+    });
+    // A selection scrolls away from the list or chart, so the Back button returns there.
+    const addsEntry = (next.op ?? view.op) !== view.op || next.incident !== view.incident;
+    updateAddress(Object.fromEntries(values), { anchor: "", addsEntry });
+  }
+  replaceView(next, false);
 }
 
 export function onViewChange(listener: Listener): void {
   listeners.push(listener);
 }
 
-addEventListener("hashchange", () => usesUrl() && replaceView(parseFragment()));
+onAddressChange(() => hasOwnView() && replaceView(parseView()));
 addEventListener("click", (event) => {
   const link = findEnclosing(event, "[data-keeps-url] a[href^='#']");
   if (!link || event.defaultPrevented) return;
   event.preventDefault();
-  replaceView(parseFragment(link.getAttribute("href")!));
+  replaceView(parseView(link.getAttribute("href")!.slice(1)));
 });

@@ -13,7 +13,7 @@ import {
   handleKey,
 } from "./chart-controls.ts";
 import { createToolbar } from "./chart-export.ts";
-import { selectAll } from "./dom.ts";
+import { printWidth, selectAll } from "./dom.ts";
 import { mountIncidents } from "./incidents.ts";
 import { readData } from "./page-data.ts";
 import { showTooltip } from "./tooltip.ts";
@@ -83,7 +83,6 @@ function showCursor(time = getView().t): void {
 
 /** Charts this close to the window are drawn too, so that scrolling never shows an outdated one. */
 const nearby = 200;
-const printWidth = 720;
 let isPrinting = false;
 
 function drawVisible(): void {

@@ -120,7 +120,7 @@ function renderAttempt(
     const key = rows.length > maxSeparateSteps ? describeStep(details, step) : step;
     groups.set(key, [...(groups.get(key) ?? []), step]);
   }
-  return markup`<details${(id === selectedId || (isLast && selectedId === attempts[0]!.id)) && markup` open`}><summary>${heading}</summary><table class="waterfall"><thead><tr><th>Step${criticalPath.length > 0 && " (bold: the path to the response, and the dropped messages of a failed attempt)"}</th><th class="number">Start</th><th class="number">Duration</th><th>Timeline</th></tr></thead><tbody>${[...groups.values()].map(renderStep)}</tbody></table></details>`;
+  return markup`<details id="attempt-${id}"${(id === selectedId || (isLast && selectedId === attempts[0]!.id)) && markup` open`}><summary>${heading}</summary><table class="waterfall"><thead><tr><th>Step${criticalPath.length > 0 && " (bold: the path to the response, and the dropped messages of a failed attempt)"}</th><th class="number">Start</th><th class="number">Duration</th><th>Timeline</th></tr></thead><tbody>${[...groups.values()].map(renderStep)}</tbody></table></details>`;
 }
 
 export function renderRequestCard(data: CaseRequests, id: number): Markup {

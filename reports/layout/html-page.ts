@@ -6,7 +6,7 @@
 import { patternSheet } from "../drawing/patterns.ts";
 import { pageStyle } from "../style/sheets.generated.ts";
 import { type Markup, type MarkupPart, markup, trusted } from "../text/escape.ts";
-import { playerScript, reportScript } from "./page-scripts.generated.ts";
+import { plainPageScript, playerScript, reportScript } from "./page-scripts.generated.ts";
 
 /**
  * The content security policy. Even if a value is left unescaped, the browser runs only our scripts
@@ -54,6 +54,12 @@ export const renderPlainPage = (
 ): Markup =>
   renderDocument(
     title,
-    `'${playerScript.digest}' ${scripts}`.trim(),
-    markup`${navigation}<main>${content}</main>`,
+    `'${plainPageScript.digest}' '${playerScript.digest}' ${scripts}`.trim(),
+    markup`${navigation}<main>${content}</main><script>${trusted(plainPageScript.text)}</script>`,
   );
+
+/** Adds a paragraph to the end of a complete page. */
+export const appendNote = (page: string, note: string | undefined): string =>
+  note === undefined
+    ? page
+    : page.replace("</main>", () => markup`<p class="small soft note">${note}</p></main>`.markup);

@@ -6,6 +6,7 @@ import * as scripts from "./page-scripts.generated.ts";
 const maxLengths: Readonly<Record<keyof typeof scripts, number>> = {
   reportScript: 90_000,
   playerScript: 6_000,
+  plainPageScript: 6_000,
   listScript: 6_000,
   searchScript: 30_000,
   sweepScript: 6_000,

@@ -36,7 +36,7 @@ export function renderScorecard(scorecard: Scorecard, linkFile = linkNeighbor): 
   const body = rows.map(
     (
       row,
-    ) => markup`${renderGroup(row.group, headings.length)}<tr>${renderName(row)}${renderCells(row)}</tr>
+    ) => markup`${renderGroup(row.group, headings.length)}<tr>${renderName(row, subject)}${renderCells(row)}</tr>
 `,
   );
   return markup`<div class="wide" tabindex="0" role="group" aria-label="Scorecard"><table class="scorecard${isTinted && " tinted"}"><thead><tr>${headings.map((text) => markup`<th scope="col">${text}</th>`)}</tr></thead><tbody>
@@ -47,8 +47,8 @@ export const renderGroup = (group: ScorecardRow["group"], span: number) =>
   group &&
   markup`<tr class="group"><th colspan="${span}" scope="colgroup"><b>${group.name}</b> ${group.answer}</th></tr>`;
 
-const renderName = ({ name, link, detail }: ScorecardRow): Markup =>
-  markup`<th scope="row">${link ? markup`<a href="${link}">${name}</a>` : name}${detail && markup` <span class="soft">${detail}</span>`}</th>`;
+const renderName = ({ name, link, detail }: ScorecardRow, heading: string): Markup =>
+  markup`<th scope="row" data-heading="${heading}">${link ? markup`<a href="${link}">${name}</a>` : name}${detail && markup` <span class="soft">${detail}</span>`}</th>`;
 
 /** A narrow column would otherwise put "none seen" on two lines. */
 const keepShort = (text: string) => (text.length < 10 ? text.replaceAll(" ", "\u00a0") : text);

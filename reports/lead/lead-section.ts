@@ -88,7 +88,8 @@ export function renderLeadSection(
   const addCommand = createCommandAppender(inputs, cases.length > 1);
   const initial = addCommand(opening, main, headline?.incident);
 
-  const parts = [...initial];
+  const stages = [initial.filter((part) => !isAnimation(part)), initial.filter(isAnimation)];
+  const parts = stages.flat();
   const toNumber = (part: Part) =>
     parts.includes(part) ? parts.indexOf(part) : parts.push(part) - 1;
   const ranked = ordered.map((view) => rankIncidents(result.cases[view.number - 1]!));
@@ -109,10 +110,14 @@ export function renderLeadSection(
   );
   const list = renderIncidentList(result, entries, ranked.flat().length - entries.length);
   const stored = parts.map(
-    ({ content, view }, number) =>
-      number >= initial.length && renderData(`part-${number}`, content.markup, view.recording),
+    (part, number) =>
+      number >= initial.length &&
+      renderData(`part-${number}`, renderPart(part).markup, part.view.recording),
   );
-  const incidents = markup`<div id="incidents"><div class="stage">${initial.map((part) => markup`<div>${part.content}</div>`)}</div>${list && markup`<div class="incident-choices">${list}</div>`}${stored}</div>`;
+  const [above, below] = stages.map(
+    (own) => markup`<div class="stage">${own.map(renderPart)}</div>`,
+  );
+  const incidents = markup`<div id="incidents">${above}${list && markup`<div class="incident-choices">${list}</div>`}${below}${stored}</div>`;
   const content = markup`<div id="lead">${overview?.content ?? incidents}</div>${overview && incidents}${parts.some(isAnimation) && animationScript}
 `;
   return {
@@ -125,6 +130,8 @@ export function renderLeadSection(
 }
 
 const isAnimation = ({ picture }: Part): boolean => picture === "animation";
+const renderPart = (part: Part): Markup =>
+  markup`<div${isAnimation(part) && markup` class="animation"`}>${part.content}</div>`;
 const timelines: readonly Picture[] = ["availability", "partition", "loss"];
 const isTimeline = ({ picture }: Part): boolean => timelines.includes(picture);
 

@@ -1,5 +1,5 @@
 import { dirname, join } from "node:path";
-import { shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
+import { describeMovedInputs, shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
 import { describeNoFailure } from "../../../properties/outcome/expectations.ts";
 import type { ComparedSystem, Comparison } from "../../../properties/results/comparison.ts";
 import { wasPartitioned } from "../../../reports/comparison/cap-groups.ts";
@@ -12,6 +12,7 @@ import { createComparisonLayout } from "../../../reports/comparison/layout.ts";
 import { checkResultLegend, createMetricTable } from "../../../reports/comparison/metric-table.ts";
 import { describeComparedOperation } from "../../../reports/comparison/operation-text.ts";
 import { renderComparison } from "../../../reports/comparison/page.ts";
+import { appendNote } from "../../../reports/layout/html-page.ts";
 import type { Field, ResultTable } from "../../../reports/summary/layout.ts";
 import { planComparison } from "../../../scenarios/comparison/compare.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
@@ -69,21 +70,23 @@ export function chooseComparisonPage(io: Io, request: CompareRequest): string | 
   return join(folder, "report.html");
 }
 
-export const shortenComparePaths = <Data>(
-  io: Io,
-  { scenario, input }: CompareRequest,
-  data: Data,
-) => shortenPaths(data, io.directory, listInputPaths(scenario, { ...input.load, ...input.faults }));
+const listComparePaths = ({ scenario, input }: CompareRequest) =>
+  listInputPaths(scenario, { ...input.load, ...input.faults });
+
+export const shortenComparePaths = <Data>(io: Io, request: CompareRequest, data: Data) =>
+  shortenPaths(data, io.directory, listComparePaths(request));
 
 export function storeComparison(
   io: Io,
   reportPath: string,
-  { flags, contenders, scenario, seed, seeds, input }: CompareRequest,
+  request: CompareRequest,
   replay: string,
   json: object,
-  page: string,
+  html: string,
   files: readonly OutputFile[] = [],
 ): void {
+  const { flags, contenders, scenario, seed, seeds, input } = request;
+  const page = appendNote(html, describeMovedInputs(io.directory, listComparePaths(request)));
   if (flags.page !== undefined) return writePage(io, reportPath, page);
   const folder = dirname(reportPath);
   const config = {

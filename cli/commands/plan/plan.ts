@@ -1,7 +1,7 @@
 import { mkdirSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { Option } from "commander";
-import { shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
+import { describeMovedInputs, shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
 import { formatPlanAnswer, listUnmodeled } from "../../../properties/capacity/capacity-answer.ts";
 import { missesTargets, omitUnknownStream } from "../../../properties/capacity/capacity-verdict.ts";
 import { answerPlannedCase, describeUnplanned } from "../../../properties/capacity/plan-cases.ts";
@@ -65,9 +65,13 @@ async function planAndPrint(io: Io, file: string | undefined, flags: PlanFlags):
   if (page !== undefined) {
     const { createPageOptions } = await import("./plan-page.ts");
     const { renderPlan } = await import("../../../reports/plan/page.ts");
+    const { appendNote } = await import("../../../reports/layout/html-page.ts");
     const paths = [request.parameters.scenario, flags.table, flags.workload, flags.prices];
     const content = [plan, createPageOptions(request, result)] as const;
-    const html = renderPlan(...shortenPaths(content, io.directory, paths));
+    const html = appendNote(
+      renderPlan(...shortenPaths(content, io.directory, paths)),
+      describeMovedInputs(io.directory, paths),
+    );
     withFolderWriteError(io, dirname(page), () => {
       mkdirSync(dirname(page), { recursive: true });
       replaceOutputFile(io, page, [appendPageHash(html)]);

@@ -2,8 +2,9 @@
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
+import { describeMovedInputs, shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
 import { labLimits } from "../../../reports/browser/lab-protocol.ts";
+import { appendNote } from "../../../reports/layout/html-page.ts";
 import { addControlValues } from "../../../reports/overview/controls.ts";
 import { type OverviewRun, renderOverview } from "../../../reports/overview/page.ts";
 import { getPlaygroundLink } from "../../../reports/site/layout.ts";
@@ -64,7 +65,10 @@ export async function writeOverviewPage(
     const source = run.source && { ...run.source, playground: link };
     return { ...run, source, playground: addControlValues(link, source?.parameters.changes ?? {}) };
   });
-  const page = renderOverview(linked, replay, requests[0]!.flags.metrics, simulator);
+  const page = appendNote(
+    renderOverview(linked, replay, requests[0]!.flags.metrics, simulator),
+    describeMovedInputs(io.directory, inputs),
+  );
   if (isAlone) return writePage(io, files, page);
   const pages = [
     { name: "overview.html", contents: [page] },

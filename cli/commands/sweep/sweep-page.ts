@@ -1,9 +1,10 @@
 /** Renders a sweep's results and related files as an HTML page. */
 
 import { basename, join } from "node:path";
-import { shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
+import { describeMovedInputs, shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
 import type { Study } from "../../../properties/results/study-result.ts";
 import { formatSeedRange } from "../../../properties/study/study-wording.ts";
+import { appendNote } from "../../../reports/layout/html-page.ts";
 import { renderMatrixPage } from "../../../reports/study/matrix-page.ts";
 import { splitAtSeed } from "../../../reports/study/study-data.ts";
 import { renderSweepPage } from "../../../reports/sweep/sweep-page.ts";
@@ -74,11 +75,12 @@ export function renderSweepResults(results: SweepResults, context: SweepPageCont
     [...inputs, ...tables, context.place],
   );
   const embedded = shown.files?.map(({ name, contents }) => [name, contents.join("")] as const);
-  return renderPage(
+  const page = renderPage(
     shown.results,
     { ...shown, shrunk: new Map(shown.shrunk) },
     embedded && new Map(embedded),
   );
+  return appendNote(page, describeMovedInputs(context.directory, [...inputs, ...tables]));
 }
 
 function renderPage(

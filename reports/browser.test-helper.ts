@@ -1,5 +1,6 @@
 /** Opens pages from disk in Chromium, as a user would. */
 
+import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -73,6 +74,48 @@ export async function checkBothLayouts(
     t.is(await page.evaluate("document.documentElement.scrollWidth"), width);
     await checkMore?.();
   }
+}
+
+/** Prints the page on A4 and returns the text of the PDF. For tests that are tagged `[needs pdftotext]`. */
+export async function printToText(page: Page): Promise<string> {
+  const input = await page.pdf({ format: "A4" });
+  return execFileSync("pdftotext", ["-raw", "-", "-"], { input, encoding: "utf8" });
+}
+
+/**
+ * Prints the page, and lists what the PDF lacks: the table cells, headings and paragraphs that are
+ * on the screen, and the labels of the charts as they are drawn for printing.
+ */
+export async function listUnprinted(page: Page): Promise<readonly string[]> {
+  const list = (selector: string) =>
+    `[...document.querySelectorAll("${selector}")]
+      .filter((each) => each.checkVisibility({ visibilityProperty: true }) && !each.closest("nav, button, .film-player"))
+      .map((each) => each.innerText ?? each.textContent)`;
+  const onScreen = await page.evaluate<string[]>(
+    list("th, td, dt, dd, h1, h3, figcaption, pre, .result p, .failed-check p"),
+  );
+  await page.evaluate(
+    `addEventListener("beforeprint", () => { window.labels = ${list(".canvas text, #study text")}; }, { once: true })`,
+  );
+  const compact = (text: string) =>
+    text
+      .normalize("NFKD")
+      .toLowerCase()
+      .replace(/[^\p{L}\d]/gu, "");
+  const printed = compact(await printToText(page));
+  const texts = [...onScreen, ...(await page.evaluate<string[]>("labels"))];
+  if (texts.length === 0) throw new Error("the page has no text to look for");
+  // A line is the longest text that a page break cannot interrupt.
+  return texts
+    .flatMap((text) => text.split("\n"))
+    .filter((line) => !printed.includes(compact(line)));
+}
+
+/** Opens the page's address in a new tab. */
+export async function openAddress(page: Page): Promise<Page> {
+  const tab = await page.context().newPage();
+  await tab.goto(page.url());
+  return tab;
 }
 
 /** Returns the accessibility violations that axe rates as serious or worse. */

@@ -15,6 +15,8 @@ export const findPrograms = (...names) =>
 
 export const findChromium = () => findPrograms("chromium", "chromium-browser", "google-chrome")[0];
 
+export const findFirefox = () => findPrograms("firefox-esr", "firefox")[0];
+
 /** The first Python on the PATH is not always the one that the package manager installs into. */
 const findPython = (/** @type {string} */ modules) =>
   findPrograms("python3").find((path) => spawnSync(path, ["-c", `import ${modules}`]).status === 0);
@@ -80,6 +82,7 @@ const programs = {
       "mvn",
       "mongod",
       "mysqld",
+      "pdftotext",
       "postgres",
       "redis-server",
       "sh",
@@ -94,6 +97,7 @@ const programs = {
   ),
   boto3: findPythonWithBoto3,
   chromium: findChromium,
+  firefox: findFirefox,
   libraries: findLibraries,
   terraform: () => findTerraformPlugins() && findPrograms("terraform")[0],
   pytest: findPythonWithPytest,

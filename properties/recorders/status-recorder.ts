@@ -14,12 +14,16 @@ import type { LocalTime } from "../../sim/kernel/time.ts";
 import { getSystemChecks } from "../contracts/system-checks.ts";
 import type { StatusInterval } from "../results/diagram-data.ts";
 import { createStatusReader, type Status } from "./role-status.ts";
+import { UnstartedRoles } from "./unstarted-roles.ts";
 
 export interface StatusRecorder {
   readonly observer: Observer;
   /** Ends the statuses of removed roles. Call it at the end, while the others are still running. */
   stop?(): void;
-  /** By default, a system with many replication groups reports only the affected ones. */
+  /**
+   * By default, a system with many replication groups reports only the affected ones. "all" also
+   * covers the time before a role starts, because an animation draws each replica in every frame.
+   */
   statuses(until: number, groups?: "affected" | "all"): readonly StatusInterval[];
   readonly marks: readonly { readonly name: string; readonly at: number; readonly role: string }[];
 }
@@ -51,6 +55,7 @@ export function recordStatuses(system: System, deployment: Deployment): StatusRe
   const finished: StatusInterval[] = [];
   const current = new Map<string, CurrentStatus>();
   const marks: { name: string; at: number; role: string }[] = [];
+  const unstarted = new UnstartedRoles();
   const markCounts = new Map<string, number>();
   const setStatus = (next: CurrentStatus): void => {
     const before = current.get(next.role);
@@ -82,6 +87,7 @@ export function recordStatuses(system: System, deployment: Deployment): StatusRe
         if (role === undefined) return withoutStatus;
         const host: Host = { view: firstStep.actor, lastStepAt: 0, settled: undefined };
         hosts.set(host.view.address, host);
+        unstarted.onStart(host.view.address, readStatus(role, host.view.state));
         const subscription = findSubscription(selection.subscriptions, firstStep);
         let status: Status | undefined;
         const refresh = ({ actor }: Step): void => {
@@ -105,6 +111,7 @@ export function recordStatuses(system: System, deployment: Deployment): StatusRe
         marks.push({ name, at: now, role: from });
       },
       onMachine(name, change, now) {
+        unstarted.onMachine(name, change, now);
         // After a pause, the role's next step restores its status.
         if (change === "crash") setMachineStatus(name, "down", now);
         else if (change === "pause") setMachineStatus(name, "paused", now);
@@ -120,8 +127,8 @@ export function recordStatuses(system: System, deployment: Deployment): StatusRe
     },
     statuses(until, groups) {
       const all = [...finished, ...[...current.values()].map((open) => ({ until, ...open }))];
-      if (groups === "all" || new Set(all.map(({ group }) => group)).size <= maxGroups.any)
-        return all;
+      if (groups === "all") return unstarted.complete(all, deployment);
+      if (new Set(all.map(({ group }) => group)).size <= maxGroups.any) return all;
       const affected = selectAffectedGroups(finished);
       return all.filter(({ group }) => group === undefined || affected.has(group));
     },

@@ -45,8 +45,10 @@ function findTargetRole(
   { about: target, from: at }: DescribedFault,
   { statuses, getMachine }: ObservedRun,
 ): string | undefined {
+  // A role's status before a fault at time 0 has no length.
   const [status, ...others] = statuses.filter(
-    ({ role, from, until }) => from < at && until >= at && getMachine(role) === target,
+    ({ role, from, until }) =>
+      (from < at || until === 0) && until >= at && getMachine(role) === target,
   );
   if (status === undefined || others.length > 0) return undefined;
   const isLeader = status.look === "serving" && status.ballot > 0;

@@ -11,6 +11,7 @@ import {
 import { describeAssumedValues } from "../../properties/outcome/assumed-values.ts";
 import { standardColumns } from "../../properties/outcome/case-cells.ts";
 import { examineCase } from "../../properties/outcome/case-outcome.ts";
+import { describeFaults } from "../../properties/outcome/cause-text.ts";
 import { notLinearizable } from "../../properties/outcome/consistency.ts";
 import {
   describeDeniedRetries,
@@ -29,6 +30,7 @@ import {
   type OutcomeEntry,
 } from "../../properties/outcome/outcome.ts";
 import type { CaseFacts, LeadershipFacts } from "../../properties/results/case-facts.ts";
+import type { OutageFacts } from "../../properties/results/incident.ts";
 import { getCaseLabel } from "../../properties/results/lead.ts";
 import type { Measures } from "../../properties/results/measure.ts";
 import type { CaseResult, RunResult } from "../../properties/results/run-result.ts";
@@ -103,8 +105,7 @@ export function listCaseLines(result: CaseResult): readonly LabeledLine[] {
   const { facts } = result;
   const { requests, outage = facts.localOutage, sdkVersions = [] } = facts;
   const phases =
-    outage &&
-    (describePhases(outage) ?? (outage.causes && "unexplained: no replica recorded a reason"));
+    outage && (describePhases(outage) ?? (outage.causes && describeTestedCause(result, outage)));
   const scope = facts.localOutage && facts.outage ? "for all clients: " : "";
   const notes = [
     requests && describeDeniedRetries(requests),
@@ -116,6 +117,14 @@ export function listCaseLines(result: CaseResult): readonly LabeledLine[] {
     ...(phases ? [["cause", scope + phases] as const] : []),
     ...notes.map((text) => ["note", text] as const),
   ];
+}
+
+/** The outcome line gives the result of the rerun. */
+function describeTestedCause({ facts, faults }: CaseResult, { from }: OutageFacts): string {
+  const incident = facts.incidents?.find(({ outage }) => outage?.from === from);
+  return incident?.cause.test?.faults.length
+    ? `${describeFaults(incident, faults)} (confirmed by a rerun)`
+    : "unexplained: no replica recorded a reason";
 }
 
 function isInStandardRows(name: string, facts: CaseFacts): boolean {

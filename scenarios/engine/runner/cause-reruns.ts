@@ -3,6 +3,7 @@
 import { type Rerun, testCause } from "../../../properties/facts/causes.ts";
 import { relateToFaults } from "../../../properties/facts/incident-periods.ts";
 import { findEarlyStop } from "../../../properties/outcome/case-outcome.ts";
+import { describePhases } from "../../../properties/outcome/fact-text.ts";
 import type { Incident } from "../../../properties/results/incident.ts";
 import type { CaseResult } from "../../../properties/results/run-result.ts";
 import { FaultError } from "../../../sim/faults/fault-error.ts";
@@ -16,6 +17,15 @@ const eventBudget = 1_000_000;
 /** A short run costs more than its events suggest, so each rerun counts as at least this many. */
 const minRerunEvents = eventBudget / 25;
 
+/**
+ * One fault is worth a second run only for serious harm that healthy systems have too, and for an
+ * outage that the replicas' recorded reasons do not explain.
+ */
+const needsRerunWithoutFaults = ({ kind, outage }: Incident): boolean =>
+  kind === "loss" ||
+  kind === "throttling" ||
+  (outage?.causes !== undefined && describePhases(outage) === undefined);
+
 /** @param selected the incidents to test, in the order in which they get the budget */
 export function testCauses(
   { chosen, name, assembled, assembleWithout }: PreparedCase,
@@ -26,8 +36,7 @@ export function testCauses(
   const incidents = result.facts.incidents!;
   const origins = groupByBand(assembled).map(([spec]) => assembled.origins!.get(spec!)!.index);
   const faults = [...origins.keys()].filter((band) => origins.indexOf(origins[band]!) === band);
-  // One fault is worth a second run only for serious harm that healthy systems have too.
-  const minFaults = incidents.some(({ kind }) => kind === "loss" || kind === "throttling") ? 1 : 2;
+  const minFaults = incidents.some(needsRerunWithoutFaults) ? 1 : 2;
   const cost = Math.max(result.events, minRerunEvents);
   if (faults.length < minFaults || faults.length * cost > eventBudget || findEarlyStop(result))
     return incidents;

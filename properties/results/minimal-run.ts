@@ -1,13 +1,15 @@
 import type { Operation } from "../../sim/client/history.ts";
 
 /**
- * The smallest run found that still fails a check, with the requests, faults and settings it needs.
- * Times are in microseconds.
+ * The smallest run found that still fails a check or misses a limit, with the requests, faults and
+ * settings it needs. Times are in microseconds.
  */
 export interface MinimalRun {
   readonly case: string;
   readonly property: string;
   readonly reason: string;
+  /** A rerun without the injected bug, or without the faults and operator steps, did not fail. */
+  readonly cause?: "bug" | "timeline";
   /** The requests and responses, including the reads that exposed the failure. */
   readonly operations: readonly Operation[];
   /** The request numbers of the operations that contradict each other. */
@@ -26,28 +28,4 @@ export interface MinimalRun {
   readonly before: { readonly operations: number; readonly faults: number };
   /** The number of smaller runs that were tried. */
   readonly runs: number;
-  /** Absent if no passing run was found. */
-  readonly nearestPass?: NearestPass;
-}
-
-/** The passing run that matches the failing run for the longest time. */
-export interface NearestPass {
-  /**
-   * The one element of the failing run that this run omits: a changed setting, an injected bug or a
-   * fault.
-   */
-  readonly without: string;
-  /** The number of initial events that are the same in both runs. */
-  readonly same: number;
-  /** The first differing event in the failing run, or undefined if that run had already ended. */
-  readonly broken: DivergentEvent | undefined;
-  /** The first differing event in the passing run, or undefined if that run had already ended. */
-  readonly passing: DivergentEvent | undefined;
-}
-
-export interface DivergentEvent {
-  readonly at: number;
-  /** Absent if the event did not involve a role. */
-  readonly role?: string;
-  readonly text: string;
 }

@@ -1,16 +1,13 @@
 import { getCaseLabel, getCheckLabel, quoteCheckLabel } from "../../properties/results/lead.ts";
-import type { MinimalRun, NearestPass } from "../../properties/results/minimal-run.ts";
+import type { MinimalRun } from "../../properties/results/minimal-run.ts";
 import type { RunResult } from "../../properties/results/run-result.ts";
-import { countOf, instantText } from "../../sim/parts/text/number-text.ts";
+import { countOf } from "../../sim/parts/text/number-text.ts";
 import { drawOperationOrder } from "../animation/animation-operations.ts";
 import { renderCollapsedPanel } from "../layout/collapsed-panel.ts";
 import { renderHtmlTable } from "../layout/table.ts";
 import { type Markup, markup } from "../text/escape.ts";
 
-/**
- * Explains a failure with the minimal failing run, its conflicting operations, and the nearest run
- * that passes.
- */
+/** Explains a failure with the minimal failing run, its operations and its cause. */
 export function renderFailureExplanation(run: MinimalRun, result: RunResult): Markup {
   const failedCase = result.cases.find(({ name }) => name === run.case);
   const failedCheck = failedCase?.properties.find(({ name }) => name === run.property);
@@ -23,11 +20,7 @@ export function renderFailureExplanation(run: MinimalRun, result: RunResult): Ma
     "why",
     "Why it failed",
     `${run.isLeast ? "A minimal" : "A"} run with ${formatRunSize(run.requests.length, run.faults.length)} still violates ${check}. What makes it fail?`,
-    [
-      renderMinimalRun(run, check, caseLabel),
-      renderViolation(run),
-      run.nearestPass && renderNearestPass(run.nearestPass),
-    ],
+    [renderMinimalRun(run, check, caseLabel), renderViolation(run), renderCause(run)],
   );
 }
 
@@ -45,8 +38,13 @@ function renderMinimalRun(run: MinimalRun, check: string, caseLabel: string): Ma
     ...faults.map((text) => [necessary, "fault", text] as const),
     ...requests.map((text) => [necessary, "request", text] as const),
   ];
+  // A smaller run may still miss a limit, but then it also misses it without the faults.
+  const minimality =
+    run.cause === "timeline"
+      ? "If any one of them is removed, no fault causes the failure"
+      : "The check passes if any one of them is removed";
   const hidden = rows.length - maxRows;
-  return markup`<p class="finding"><b>${formatRunSize(requests.length, faults.length)} reproduce the failure.</b> The search began with ${formatRunSize(original.operations, original.faults)}, with which ${check} failed in ${caseLabel}. ${isMinimal ? "The check passes if any one of them is removed" : "A smaller run may exist, because the search ended early"}; ${countOf(runs, "smaller run was", "smaller runs were")} tried.</p>
+  return markup`<p class="finding"><b>${formatRunSize(requests.length, faults.length)} reproduce the failure.</b> The search began with ${formatRunSize(original.operations, original.faults)}, with which ${check} failed in ${caseLabel}. ${isMinimal ? minimality : "A smaller run may exist, because the search ended early"}; ${countOf(runs, "smaller run was", "smaller runs were")} tried.</p>
 <div class="wide" tabindex="0">${renderHtmlTable({
     columns: [
       { head: "Necessary", cell: ([isNecessary]) => isNecessary },
@@ -69,29 +67,9 @@ function renderViolation({ reason, operations, shows: violatingRequests }: Minim
 `;
 }
 
-function renderNearestPass({
-  without,
-  same: matchingEventCount,
-  broken,
-  passing,
-}: NearestPass): Markup {
-  const rows = [
-    ["This run", broken],
-    ["Passing run", passing],
-  ] as const;
-  return markup`<h3 class="sub">The nearest run that passes</h3><p>It differs only by omitting <code>${without}</code>. ${countOf(matchingEventCount, "event is", "events are")} the same in both runs, and the next one differs:</p>
-<div class="wide" tabindex="0">${renderHtmlTable({
-    columns: [
-      { head: "Run", cell: ([run]: (typeof rows)[number]) => run },
-      {
-        head: "At",
-        number: true,
-        cell: ([, event]) => (event === undefined ? "" : instantText(event.at, 6)),
-      },
-      { head: "Where", cell: ([, event]) => event?.role ?? "" },
-      { head: "Next event", cell: ([, event]) => event?.text ?? "none: the run has ended" },
-    ],
-    rows,
-  })}</div>
+function renderCause({ cause, faults }: MinimalRun): Markup | undefined {
+  if (cause === undefined) return undefined;
+  const timeline = faults.length === 1 ? markup`<code>${faults[0]}</code>` : "these faults";
+  return markup`<h3 class="sub">The cause</h3><p>In a rerun without ${cause === "bug" ? "the injected bug" : timeline}, the same requests do not fail the check.</p>
 `;
 }

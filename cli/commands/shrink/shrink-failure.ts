@@ -20,7 +20,7 @@ export interface CheckFailure {
   readonly at: number;
   /** The faults that guided search chose. */
   readonly faults?: readonly FaultSpec[];
-  /** Set by `quorate shrink`. Other commands do not shrink a limit that the timeline violates. */
+  /** Set by `quorate shrink`. Sweeps and searches do not shrink a limit that the timeline violates. */
   readonly includesLimits?: true;
 }
 

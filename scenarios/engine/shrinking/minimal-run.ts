@@ -1,27 +1,19 @@
-/**
- * Explains a failure with the minimal run that still fails the check, and the closest run that
- * passes.
- */
+/** Explains a failure with the minimal run that still fails the check or misses the limit. */
 
-import type {
-  DivergentEvent,
-  MinimalRun,
-  NearestPass,
-} from "../../../properties/results/minimal-run.ts";
+import type { MinimalRun } from "../../../properties/results/minimal-run.ts";
 import type {
   CaseResult,
   PropertyResult,
   RunResult,
 } from "../../../properties/results/run-result.ts";
-import type { Trace, TraceRecord } from "../../../sim/kernel/trace/trace.ts";
-import { describeTraceEvent } from "../../../sim/kernel/trace/trace-text.ts";
 import { omitEdits } from "../overrides/variants.ts";
-import { type RunOutput, runScenario } from "../run.ts";
+import { runScenario } from "../run.ts";
 import { resolveScenario, type Scenario } from "../scenario.ts";
+import { AllowanceExceeded, EventAllowance } from "./event-allowance.ts";
 import { formatScriptOperation } from "./operation-text.ts";
 import { listRemovals, type Script } from "./script.ts";
 import { scriptedScenario } from "./scripted-scenario.ts";
-import { shrink } from "./shrink.ts";
+import { type ShrinkResult, shrink } from "./shrink.ts";
 import { isTargetFailure, type ShrinkTarget, scriptOptions } from "./trial.ts";
 
 export interface MinimalRunOptions {
@@ -33,8 +25,16 @@ export interface MinimalRunOptions {
 }
 
 /**
- * Shrinks the first failed check that can be shrunk. Returns undefined if none can, or if reaching
- * the failure would exceed the budget.
+ * Users miss limits routinely while they try values, so the explanation of one must not take more
+ * CPU time than the run and its report. The fixed part takes about a second, as does the start of a
+ * command.
+ */
+const createLimitAllowance = ({ events }: CaseResult): EventAllowance =>
+  new EventAllowance(85_000 + Math.floor(events / 4));
+
+/**
+ * Shrinks the first failure that can be shrunk. Returns undefined if none can, or if reaching the
+ * failure would exceed the budget.
  */
 export function findMinimalRun(
   source: Scenario,
@@ -44,36 +44,46 @@ export function findMinimalRun(
   const scenario = resolveScenario(source, { seed, changes });
   for (const { result, found, index } of listShrinkableFailures(cases)) {
     const { name: property, at = result.virtualTime } = found;
-    if ((result.events * at) / Math.max(result.virtualTime, 1) > budget) continue;
-    const target = { scenario, chosen: scenario.cases[index]!, property, seed, changes };
-    const shrunk = shrink(target, at, budget, onTrial);
-    if (shrunk === undefined) continue;
-    const { script, before, runs, isMinimal } = shrunk;
-    const output = runRecorded(target, script);
-    const { operations } = output.recording.cases[0]!;
-    const offendingRequestIds = new Set<number>(shrunk.found.operations);
-    const variations = runVariations(target, script, output);
-    const nearestPass = findNearestPass(variations);
-    return {
-      case: result.name,
-      property,
-      reason: shrunk.found.reason,
-      operations: operations.filter(
-        ({ phase, request }) => phase === "load" || offendingRequestIds.has(request),
-      ),
-      shows: [...offendingRequestIds],
-      requests: script.operations.map(formatScriptOperation),
-      faults: listRemovals(script).map(({ label }) => label),
-      settings: variations
-        .filter(({ kind }) => kind === "setting")
-        .map(({ without, pass }) => ({ text: without, isNecessary: pass !== undefined })),
-      isLeast: isMinimal,
-      before: { operations: before.operations, faults: before.faults + (before.steps ?? 0) },
-      runs,
-      ...(nearestPass === undefined ? {} : { nearestPass }),
-    };
+    const allowance = isLimit(found) ? createLimitAllowance(result) : undefined;
+    const eventsToFailure = (result.events * at) / Math.max(result.virtualTime, 1);
+    // The requests up to a missed limit are recorded, and then repeated without the faults.
+    if (eventsToFailure > Math.min(budget, allowance ? allowance.remaining / 2 : budget)) continue;
+    const chosen = scenario.cases[index]!;
+    const target = { scenario, chosen, property, seed, changes, allowance, includesLimits: true };
+    try {
+      const shrunk = shrink(target, at, Math.min(budget, allowance?.remaining ?? budget), onTrial);
+      if (shrunk && (shrunk.cause || !allowance))
+        return describeMinimalRun(target, result.name, shrunk);
+      // The run pays for only one allowance.
+      if (allowance) return undefined;
+    } catch (error) {
+      if (error instanceof AllowanceExceeded) return undefined;
+      throw error;
+    }
   }
   return undefined;
+}
+
+function describeMinimalRun(target: ShrinkTarget, name: string, shrunk: ShrinkResult): MinimalRun {
+  const { script, found, before, runs, isMinimal, cause } = shrunk;
+  const { operations } = runScript(target, script, true).cases[0]!;
+  const offendingRequestIds = new Set<number>(found.operations);
+  return {
+    case: name,
+    property: target.property,
+    reason: found.reason,
+    ...(cause && { cause }),
+    operations: operations.filter(
+      ({ phase, request }) => phase === "load" || offendingRequestIds.has(request),
+    ),
+    shows: [...offendingRequestIds],
+    requests: script.operations.map(formatScriptOperation),
+    faults: listRemovals(script).map(({ label }) => label),
+    settings: testSettings(target, script),
+    isLeast: isMinimal,
+    before: { operations: before.operations, faults: before.faults + (before.steps ?? 0) },
+    runs,
+  };
 }
 
 /** A failed check (`found`), with the result and index of its case. */
@@ -83,117 +93,58 @@ interface Failure {
   readonly index: number;
 }
 
+const isLimit = ({ kind, isNumeric }: PropertyResult): boolean =>
+  kind === "figure" || isNumeric === true;
+
 /** Limits the attempts, because a failed attempt to shrink costs as much as a successful one. */
 const maxFailuresTried = 2;
 
 /**
- * Lists failures to shrink, client-visible ones first. Metric ("figure") and coverage ("sometimes")
- * checks are excluded, because they always fail with fewer requests, so their minimal run would be
- * meaningless.
+ * Lists the failures to shrink: checks before limits, and client-visible ones first. Coverage
+ * ("sometimes") checks are excluded, because they always fail with fewer requests.
  */
 function listShrinkableFailures(cases: readonly CaseResult[]): readonly Failure[] {
-  const failures = cases.flatMap((result, index) =>
-    result.properties
-      .filter((found) => isTargetFailure(found, found.name))
-      .filter(({ kind }) => kind !== "figure" && kind !== "sometimes")
-      .map((found) => ({ result, found, index })),
-  );
-  const isClientVisible = ({ found }: Failure): boolean => found.kind === "history";
-  return [
-    ...failures.filter(isClientVisible),
-    ...failures.filter((failure) => !isClientVisible(failure)),
-  ].slice(0, maxFailuresTried);
+  const rank = ({ found }: Failure): number =>
+    2 * Number(isLimit(found)) + Number(found.kind !== "history");
+  return cases
+    .flatMap((result, index) =>
+      result.properties
+        .filter((found) => isTargetFailure(found, found.name) && found.kind !== "sometimes")
+        .map((found) => ({ result, found, index })),
+    )
+    .sort((one, other) => rank(one) - rank(other))
+    .slice(0, maxFailuresTried);
 }
 
-const runRecorded = (target: ShrinkTarget, script: Script): RunOutput =>
-  runScenario(
+function runScript(target: ShrinkTarget, script: Script, record: boolean) {
+  const { recording } = runScenario(
     scriptedScenario(target.scenario, target.chosen, script, target.property),
-    scriptOptions(target, true),
+    { ...scriptOptions(target, record), testsCauses: false, hashStates: false },
   );
-
-/** The minimal run with one setting or fault removed. */
-interface Variation {
-  /** Describes the setting or fault that was removed. */
-  readonly without: string;
-  readonly kind: "setting" | "fault";
-  /** Undefined if the check does not pass in this variation either. */
-  readonly pass: NearestPass | undefined;
+  target.allowance?.chargeRun(recording.result.events);
+  return recording;
 }
 
-type TrialInput = readonly [target: ShrinkTarget, script: Script];
+/** Testing more settings would take longer than the shrinking itself. */
+const maxSettingsTested = 8;
 
-/** Trying more variations would take longer than the shrinking itself. */
-const maxVariations = 8;
-
-function runVariations(
-  target: ShrinkTarget,
-  script: Script,
-  failing: RunOutput,
-): readonly Variation[] {
-  const { changes, property } = target;
-  const settings = Object.entries(omitEdits(changes, target.scenario)).map(([name, value]) => {
-    const { [name]: _, ...reduced } = changes;
-    const reducedTarget = { ...target, changes: reduced };
-    return {
-      without: `${name}=${value}`,
-      kind: "setting" as const,
-      run: [reducedTarget, script] as TrialInput,
-    };
-  });
-  const faults = listRemovals(script).map(({ label, script: reduced }) => ({
-    without: label,
-    kind: "fault" as const,
-    run: [target, reduced] as TrialInput,
-  }));
-  return [...settings, ...faults].slice(0, maxVariations).map(({ without, kind, run }) => {
-    const { recording, traces } = runRecorded(...run);
-    const { properties, evidence } = recording.result.cases[0]!;
-    // A minimal run may have only final reads, which can show a violation but support no pass.
-    const isPassed =
-      properties.some(
-        ({ name, verdict, checked }) =>
-          name === property && (verdict === "holds" || (verdict === "unknown" && checked === 0)),
-      ) ||
-      evidence?.skipped.some(
-        ({ name, cause }) => name === property && cause === "nothing-to-check",
-      );
-    const pass = isPassed
-      ? { without, ...findDivergence(failing.traces[0]!, traces[0]!) }
-      : undefined;
-    return { without, kind, pass };
+/** A changed setting is necessary if the minimal run passes without it. */
+function testSettings(target: ShrinkTarget, script: Script): MinimalRun["settings"] {
+  const { scenario, changes, property } = target;
+  const settings = Object.entries(omitEdits(changes, scenario)).slice(0, maxSettingsTested);
+  return settings.map(([name, value]) => {
+    const { [name]: _, ...others } = changes;
+    const { result } = runScript({ ...target, changes: others }, script, false);
+    return { text: `${name}=${value}`, isNecessary: isPassed(result.cases[0]!, property) };
   });
 }
 
-/** Returns the passing variation whose trace matches the failing run for longest. */
-const findNearestPass = (variations: readonly Variation[]): NearestPass | undefined =>
-  variations.flatMap(({ pass }) => pass ?? []).sort((one, other) => other.same - one.same)[0];
-
-/**
- * Finds the first event at which the traces differ. `same` is the number of events that match
- * before it. The start and end of a fault are ignored, because only its effects matter.
- */
-function findDivergence(failing: Trace, passing: Trace): Omit<NearestPass, "without"> {
-  const [one, other] = [iterateEvents(failing), iterateEvents(passing)];
-  for (let matchingEvents = 0; ; matchingEvents += 1) {
-    const [first, second] = [one.next().value, other.next().value];
-    if (first === undefined || second === undefined || !isSameEvent(first, second)) {
-      return { same: matchingEvents, broken: first, passing: second };
-    }
-  }
-}
-
-function* iterateEvents(trace: Trace): Generator<DivergentEvent, undefined> {
-  for (const record of trace.records()) {
-    if (record.kind !== "fault begins" && record.kind !== "fault ends")
-      yield describeRecord(record);
-  }
-}
-
-const describeRecord = (record: TraceRecord): DivergentEvent => ({
-  at: record.time,
-  ...(record.role === undefined ? {} : { role: record.role }),
-  text: describeTraceEvent(record),
-});
-
-const isSameEvent = (one: DivergentEvent, other: DivergentEvent): boolean =>
-  one.at === other.at && one.role === other.role && one.text === other.text;
+/** A minimal run may have only final reads, which can show a violation but support no pass. */
+const isPassed = ({ properties, evidence }: CaseResult, property: string): boolean =>
+  properties.some(
+    ({ name, verdict, checked }) =>
+      name === property && (verdict === "holds" || (verdict === "unknown" && checked === 0)),
+  ) ||
+  (evidence?.skipped ?? []).some(
+    ({ name, cause }) => name === property && cause === "nothing-to-check",
+  );

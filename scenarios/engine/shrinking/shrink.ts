@@ -4,13 +4,13 @@
  */
 
 import { listCallItems } from "../../../sim/client/call-items.ts";
-import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
+import type { Duration } from "../../../sim/kernel/time.ts";
 import type { Assembled } from "../runner/prepare/assemble.ts";
 import { prepare } from "../runner/prepare/prepare.ts";
 import { selectCase } from "../scenario.ts";
 import { removeChunks } from "./ddmin.ts";
+import { recordFailure } from "./first-failure.ts";
 import { mergeFaults, replaceChains } from "./merge-faults.ts";
-import { pinDraws } from "./pin-draws.ts";
 import { Reduction, type ShrinkPass } from "./reduction.ts";
 import { listRemovals, type ScriptOperation } from "./script.ts";
 import { addTimeline, recordScript } from "./script-recorder.ts";
@@ -42,6 +42,8 @@ export interface ShrinkResult extends FailingScript {
    * the check pass.
    */
   readonly isMinimal: boolean;
+  /** Without this cause, neither the original run nor the shrunk one fails. */
+  readonly cause: Cause | undefined;
   /** A bug was injected, but it is not the cause of this failure. */
   readonly failsWithoutBug?: true;
 }
@@ -66,6 +68,8 @@ export interface RunSize {
  *
  * @returns undefined if the check does not fail with a fixed list of requests, or if it is a
  * numeric expectation without a cause, which a smaller workload could miss for another reason
+ *
+ * @throws AllowanceExceeded if the target has an allowance, and the runs need more
  */
 export function shrink(
   target: ShrinkTarget,
@@ -76,7 +80,7 @@ export function shrink(
   const trials = createTrials(target, budget, onTrial, true);
   const { scenario, chosen, seed, changes } = target;
   const { assembled } = prepare(selectCase(scenario, chosen), { seed, changes })[0]!;
-  const causes = listPossibleCauses(target);
+  const causes = listPossibleCauses(target, assembled);
   if (isNumeric(target) && causes.length === 0) return undefined;
   const recorded = recordFailure(target, assembled, at, trials, causes);
   if (recorded === undefined || (isNumeric(target) && !recorded.cause)) return undefined;
@@ -84,14 +88,15 @@ export function shrink(
   minimize(search, trials);
   const isMinimal = !trials.spent;
   search.apply([unpinUnused]);
-  const { script, result } = recorded.failure;
+  const { script, failure } = recorded;
   const { loadEnds } = assembled.phases;
   const { zones, settle } = script;
+  const maxEvents = failure.result.events + budget;
   const original =
     script.length === loadEnds
       ? script
       : addTimeline(
-          recordScript(assembled, seed, zones, loadEnds, settle, result.events + budget),
+          recordScript(assembled, seed, zones, loadEnds, settle, { maxEvents }),
           assembled,
         );
   const isUnrelatedToBug =
@@ -105,6 +110,7 @@ export function shrink(
     before: measureRunSize({ script: original }),
     runs: trials.runs,
     isMinimal,
+    cause: recorded.cause,
     ...(isUnrelatedToBug && { failsWithoutBug: true }),
   };
 }
@@ -165,38 +171,12 @@ const removeOneEntry = (search: ShrinkSearch, trials: Trials): boolean =>
     ({ script }) => !trials.spent && search.keepIfConfirmed(script),
   );
 
-const listPossibleCauses = (target: ShrinkTarget): readonly Cause[] => [
-  ...(hasInjectedBug(target) ? (["bug"] as const) : []),
-  ...(target.includesLimits && isNumeric(target) ? (["timeline"] as const) : []),
-];
-
-/** Turns the run into a script. If possible, the workload ends right after the failure. */
-function recordFailure(
-  target: ShrinkTarget,
-  assembled: Assembled,
-  at: number,
-  trials: Trials,
-  causes: readonly Cause[],
-): { readonly failure: FailingScript; readonly cause: Cause | undefined } | undefined {
-  const { scenario, chosen, seed } = target;
-  const { zones } = chosen.topology ?? scenario.topology;
-  const { loadEnds, auditAt } = assembled.phases;
-  const settle = (auditAt - loadEnds) as Duration;
-  const lengths = [ms(1), ms(100), seconds(1), seconds(5)].map((margin) =>
-    ms(Math.ceil((at + margin) / 1_000)),
-  );
-  for (const length of [...lengths.filter((each) => each < loadEnds), loadEnds]) {
-    if (trials.spent) return undefined;
-    const script = addTimeline(recordScript(assembled, seed, zones, length, settle), assembled);
-    const failure = pinDraws(script, seed, trials);
-    if (failure === undefined) continue;
-    const cause = causes.find((each) => !failsWithout(each, failure.script, trials));
-    // The shorter run could itself cause a failure. Accept it only if the failure depends on the
-    // first possible cause or, without one, is not a check of the final state.
-    const isSameFailure = causes.length > 0 ? cause === causes[0] : failure.found.kind !== "final";
-    if (isSameFailure || length === loadEnds) return { failure, cause };
-  }
-  return undefined;
+function listPossibleCauses(target: ShrinkTarget, assembled: Assembled): readonly Cause[] {
+  const hasTimeline = assembled.schedule.length > 0 || Boolean(assembled.steps?.length);
+  return [
+    ...(hasInjectedBug(target) ? (["bug"] as const) : []),
+    ...(target.includesLimits && hasTimeline && isNumeric(target) ? (["timeline"] as const) : []),
+  ];
 }
 
 const isNumeric = ({ chosen, property: name }: ShrinkTarget): boolean =>

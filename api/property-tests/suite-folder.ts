@@ -3,11 +3,12 @@
  * file, and the index is rendered from the entries of each test file's latest run.
  */
 
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { createHash } from "node:crypto";
+import { existsSync, readdirSync, readFileSync, realpathSync, writeFileSync } from "node:fs";
+import { dirname, join, parse, resolve } from "node:path";
 import { performance } from "node:perf_hooks";
 import { fileURLToPath } from "node:url";
-import { workerData } from "node:worker_threads";
+import { findTestFile } from "../../aws/failure-text/test-file.ts";
 import { getRelativePath } from "../../aws/files/portable-path.ts";
 import { replaceFile } from "../../cli/files/write-file.ts";
 import { renderSuitePage, type SuiteEntry } from "../../reports/study/suite-page.ts";
@@ -17,7 +18,12 @@ import { listCallers } from "../../scenarios/engine/testing/error-stack.ts";
 export const indexName = "index.html";
 const entrySuffix = ".property.json";
 
-interface StoredEntry extends SuiteEntry {
+/** Paths are relative to the folder, which the tests of several packages can share. */
+interface StoredEntry extends Omit<SuiteEntry, "testFile"> {
+  readonly source: string;
+  readonly workingDirectory: string;
+  /** False for a test that has no file, such as a script on standard input. */
+  readonly hasFile: boolean;
   /** When the test file was loaded, and when the entry was written, in ms. */
   readonly loadedAt: number;
   readonly writtenAt: number;
@@ -26,23 +32,22 @@ interface StoredEntry extends SuiteEntry {
 /** A test's fake timers replace `Date` and the global `performance`, but not this object. */
 const now = (): number => performance.timeOrigin + performance.now();
 
-/** Test runners load this module once for each test file. */
-const loadedAt = now();
+/** A test file has its own globals, which outlast `resetModules` in Jest and Vitest. */
+const loadedAt = ((globalThis as Record<symbol, number>)[Symbol.for("quorate.loadedAt")] ??= now());
 
-/** The outermost caller is the test, unless it is one of AVA's macros, so AVA names the file itself. */
-function findTestFile(): string {
+/** For other runners. The outermost caller is the test, unless a shared module defines that. */
+function guessTestFile(): string {
   const caller = listCallers().findLast((frame) => /:\d+:\d+\)?$/.test(frame));
   const [, location = "test"] =
     /^ {4}at (?:async )?(?:.*? \()?(.*):\d+:\d+\)?$/.exec(caller ?? "") ?? [];
-  const file: string = workerData?.options?.file ?? location;
-  return getRelativePath(".", file.startsWith("file:") ? fileURLToPath(file) : file);
+  return location.startsWith("file:") ? fileURLToPath(location) : location;
 }
 
 /** Returns undefined for a file that is missing, or that another process has only begun to write. */
 function readEntry(path: string): StoredEntry | undefined {
   try {
     const entry = JSON.parse(readFileSync(path, "utf8"));
-    return typeof entry.testFile === "string" ? entry : undefined;
+    return typeof entry.source === "string" ? entry : undefined;
   } catch {
     return undefined;
   }
@@ -60,14 +65,27 @@ function claim(path: string, text: string): boolean {
   return true;
 }
 
-function listEntries(folder: string): readonly StoredEntry[] {
+/** Returns the innermost directory that contains all the others. */
+function findCommonDirectory([first = "", ...others]: readonly string[]): string {
+  const isOutside = (path: string) => /^\.\.(\/|$)/.test(getRelativePath(common, path));
+  let common = first;
+  while (others.some(isOutside) && common !== dirname(common)) common = dirname(common);
+  return common;
+}
+
+/** Lists the latest run of each test file that has not been renamed or deleted since. */
+function listEntries(folder: string): readonly SuiteEntry[] {
   const all = readdirSync(folder)
     .filter((name) => name.endsWith(entrySuffix))
     .flatMap((name) => readEntry(join(folder, name)) ?? []);
-  return all
+  const current = all
+    .filter((it) => !it.hasFile || existsSync(resolve(folder, it.source)))
     .filter(
-      (it) => !all.some((other) => other.testFile === it.testFile && other.loadedAt > it.writtenAt),
-    )
+      (it) => !all.some((other) => other.source === it.source && other.loadedAt > it.writtenAt),
+    );
+  const root = findCommonDirectory(current.map((it) => resolve(folder, it.workingDirectory)));
+  return current
+    .map((it) => ({ ...it, testFile: getRelativePath(root, resolve(folder, it.source)) }))
     .sort(
       (one, other) =>
         Number(one.testFile > other.testFile) - Number(one.testFile < other.testFile) ||
@@ -85,20 +103,29 @@ function writeIndex(folder: string): void {
   }
 }
 
+/** The hash tells files apart. The rest is for readers, and short enough for any file system. */
+function nameTestFile(source: string): string {
+  const letters = [...parse(source).name.replace(/[^\p{L}\p{M}\p{N}]+/gu, "-")].slice(0, 50);
+  const hash = createHash("sha256").update(source).digest("hex").slice(0, 12);
+  return `${letters.join("")}-${hash}`.replace(/^-+/, "");
+}
+
 /** Lists the property at once, so that the index also shows one that a timeout ends. */
-export function joinSuite(folder: string, title: string | undefined) {
-  const testFile = findTestFile();
-  const stem = testFile
-    .replace(/\.[cm]?[jt]sx?$/, "")
-    .replace(/[^\w]+/g, "-")
-    .replace(/^-/, "")
-    .slice(-100);
+export function joinSuite(givenFolder: string, title: string | undefined) {
+  // A symbolic link must not give one test file two identities.
+  const folder = realpathSync(givenFolder);
+  const file = findTestFile() ?? guessTestFile();
+  const hasFile = existsSync(file);
+  const source = getRelativePath(folder, hasFile ? realpathSync(file) : file);
+  const workingDirectory = getRelativePath(folder, ".");
   for (let position = 1; ; position += 1) {
-    const name = `${stem}-${position}`;
+    const name = `${nameTestFile(source)}-${position}`;
     const path = join(folder, name + entrySuffix);
     const format = (summary?: PropertySummary) =>
       JSON.stringify({
-        testFile,
+        source,
+        workingDirectory,
+        hasFile,
         position,
         title,
         page: `${name}.html`,
@@ -109,7 +136,7 @@ export function joinSuite(folder: string, title: string | undefined) {
     if (!claim(path, format())) continue;
     writeIndex(folder);
     return {
-      page: join(folder, `${name}.html`),
+      page: join(givenFolder, `${name}.html`),
       finish(summary: PropertySummary): void {
         replaceFile(path, [format(summary)]);
         writeIndex(folder);

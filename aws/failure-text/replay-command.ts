@@ -3,8 +3,8 @@
 import { isAbsolute, relative } from "node:path";
 import { isMainThread } from "node:worker_threads";
 import { escapeControls } from "../calls/value-text.ts";
-import { getTestRealm } from "../clock/realm.ts";
 import { getRelativePath } from "../files/portable-path.ts";
+import { findTestFile } from "./test-file.ts";
 
 export interface TestProcess {
   readonly env: Readonly<Record<string, string | undefined>>;
@@ -12,17 +12,13 @@ export interface TestProcess {
   readonly execArgv: readonly string[];
   /** True in a test runner's worker, whose own arguments do not start the test. */
   readonly isWorker: boolean;
-  /** The running test file, if the runner is Jest or Vitest. */
+  /** The running test file, if the runner names it. */
   readonly testFile: string | undefined;
 }
 
 function inspectProcess(): TestProcess {
   const { env, argv, execArgv } = process;
-  const { expect, __vitest_worker__: vitest } = getTestRealm() as {
-    readonly expect?: { getState?(): { readonly testPath?: string } };
-    readonly __vitest_worker__?: { readonly filepath?: string };
-  };
-  const testFile = vitest?.filepath ?? expect?.getState?.().testPath;
+  const testFile = findTestFile();
   return { env, argv, execArgv, testFile, isWorker: !isMainThread || process.send !== undefined };
 }
 

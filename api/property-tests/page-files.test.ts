@@ -9,6 +9,7 @@ import { parseHTML } from "linkedom";
 import { parse } from "yaml";
 import { checkBothLayouts, openBrowser, openPage } from "../../reports/browser.test-helper.ts";
 import { withFixedSeed } from "../../scenarios/property-tests/fixed-seed.test-helper.ts";
+import { lengthText } from "../../sim/parts/text/number-text.ts";
 import {
   buildScenario,
   CheckFailure,
@@ -86,9 +87,50 @@ test("the page of a failure has the shrunk file, and the error stays a scenario 
   const { get, getRow } = read(page);
   t.is(get("h1"), "<b>Fast</b>");
   t.regex(get(".result.broken"), /The property failed/);
-  t.regex(getRow("write outage")[5]!, /^missed by \d+ ms$/);
+  t.regex(getRow("write outage")[5]!, /^missed by [\d.]+ ms$/);
   t.true(plain!.message.includes(get("#shown pre")));
   t.is(simulate(buildScenario(parse(get("#shown pre")))).verdict, "broken");
+});
+
+test("the page of a failure with added reads describes that run, and says so [slow]", (t) => {
+  const page = join(createFolder(t), "page.html");
+  const draws = fc.integer({ min: 1, max: 5 }).map((keys) => ({
+    systems: "dynamodb:eventual",
+    workload: { keys, rate: 100 },
+    duration: "2s",
+    expect: { holds: ["no-stale-reads"] },
+  }));
+  t.throws(() => everyScenarioHolds(draws, { runs: 3, page }), {
+    message: /repeated with readBack/,
+  });
+  const { get, getRow } = read(page);
+  t.deepEqual([getRow("workload.keys")[1], getRow("workload.readBack.after")[1]], ["1G", "0ms"]);
+  t.regex(get("main"), /failed when it was repeated with readBack and new keys/);
+});
+
+test("the page of a shrunk failure describes the shrunk run, with each fault whole [slow]", (t) => {
+  const page = join(createFolder(t), "page.html");
+  const time = fc.integer({ min: 600, max: 2_000 }).map((count) => `${count}ms`);
+  const pause = fc.record({ at: time, pause: fc.constant("leader"), for: time });
+  const draws = fc
+    .array(pause, { minLength: 2, maxLength: 3 })
+    .map((faults) => ({ ...base, faults, expect: { maxOutage: "500ms" } }));
+  t.throws(() => everyScenarioHolds(draws, { page }), { message: /path: "0:/ });
+  const { get, getRow, rows } = read(page);
+  const file = parse(get("#shown pre"));
+  const faults = rows
+    .filter(([path]) => path!.startsWith("faults"))
+    .map(([, text]) => parse(text!));
+  t.deepEqual(faults, file.faults);
+  const { cases } = simulate(buildScenario(file));
+  const toPlain = (text: string) => text.replaceAll("\u00a0", " ");
+  const { limit } = cases[0]!.properties.find(({ verdict }) => verdict === "broken")!;
+  t.is(getRow("write outage")[4], toPlain(limit!.measured!));
+  for (const { from, until } of cases[0]!.faults)
+    t.regex(
+      get("main"),
+      new RegExp(toPlain(`from ${lengthText(from)} to ${lengthText(until)}`), "i"),
+    );
 });
 
 test("the page names a lag that no limit covers, and marks the worst loss instead of the median [check]", (t) => {
@@ -113,7 +155,7 @@ test("the page of a ratio charts its metric, and lists the values drawn inside a
   const expect = { metrics: { writeLatencyP50: { relativeTo: "one", max: 0.1 } } };
   const cases = [{ name: "one" }, { name: "two", workload: { keys: 7 }, expect }];
   t.throws(() => everyScenarioHolds(fc.constant({ ...base, cases }), { runs: 1, page }));
-  t.is(read(page).getRow("cases.workload.keys")[1], "7");
+  t.is(read(page).getRow("cases.1")[1], "{ name: two, workload: { keys: 7 } }");
   t.regex(readFileSync(page, "utf8"), /"metrics":\[\{"name":"writeLatencyP50"/);
 });
 

@@ -44,7 +44,7 @@ export interface ComparedRun extends Pick<ExpectationSample, "verdict" | "limit"
 }
 
 export interface DrawnKey {
-  /** For example, "faults.at". */
+  /** For example, "faults.at", or "faults.0" for a whole entry of the only run. */
   readonly path: string;
   /** The number of runs that have the key. */
   readonly runs: number;

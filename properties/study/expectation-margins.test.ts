@@ -56,3 +56,32 @@ test("drawn values become ranges, lists or constants", (t) => {
     ],
   );
 });
+
+const listRows = (...draws: object[]) => {
+  const totals = new DrawnTotals();
+  for (const each of draws) totals.add(listDrawnValues(each));
+  return totals.summarize().map(({ path, values, isConstant }) => [path, values, isConstant]);
+};
+
+test("a list entry that every draw has is not pooled with the drawn ones", (t) => {
+  const crash = { at: "9s", crash: "leader" };
+  const pause = (at: string) => ({ at, pause: "follower" });
+  t.deepEqual(listRows({ faults: [crash, pause("1s")] }, { faults: [pause("2s"), crash, crash] }), [
+    ["number of faults", "2, 3", false],
+    ["faults", "{ at: 9s, crash: leader }", true],
+    ["faults.pause", "follower", true],
+    ["faults.crash", "leader", false],
+    ["faults.at", "1s, 2s, 9s", false],
+  ]);
+});
+
+test("the list entries of an only draw stay whole and in order", (t) => {
+  const faults = [
+    { at: "2s", for: "1s" },
+    { at: "1s", for: "3s" },
+  ];
+  t.deepEqual(listRows({ faults }), [
+    ["faults.0", "{ at: 2s, for: 1s }", false],
+    ["faults.1", "{ at: 1s, for: 3s }", false],
+  ]);
+});

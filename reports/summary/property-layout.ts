@@ -191,11 +191,12 @@ function createExpectationTable({ expectations, noun }: PropertyReport): Scoreca
 const isStatedElsewhere = (path: string): boolean =>
   /^(number of )?((cases\.)?expect|question|cases(\.name)?$)/.test(path);
 
-function createDrawnTable({ drawn, runs, noun }: PropertyReport): Scorecard {
+function createDrawnTable({ drawn, runs, noun, verdict, shown }: PropertyReport): Scorecard {
   const varied = noun === "draw" ? "What was drawn" : "What varied";
   const isOnly = runs === 1;
+  const only = verdict === "broken" && shown ? capitalize(shown.name) : `The only ${noun}`;
   return {
-    subject: isOnly ? `The only ${noun}` : varied,
+    subject: isOnly ? only : varied,
     columns: isOnly ? ["Values"] : ["Values", `${capitalize(noun)}s`],
     rows: drawn
       .filter(({ path, isConstant }) => !isConstant && !(isOnly && isStatedElsewhere(path)))

@@ -93,7 +93,9 @@ class PropertySearch {
     if (failure === undefined) return;
     progress.startStage();
     const onRun = () => progress.report(`draw ${counts.draws} failed, and is being shrunk`);
-    throw this.createError(shrinkDraw(failure, { source, searchEvents: counts.events, onRun }));
+    const shrunk = shrinkDraw(failure, { source, searchEvents: counts.events, onRun });
+    this.logFailure(shrunk);
+    throw this.createError(shrunk);
   }
 
   private startPrefetch(): DrawPrefetch | undefined {
@@ -137,9 +139,8 @@ class PropertySearch {
         const sample = passes.challenge(source.run(value, seed));
         if (isPassed(sample)) this.add(id, summarizeDraw(sample, value, log !== undefined));
         else {
-          failed = { sample, value: flatten(value) };
+          failed = { sample, id, drawn: value, value: flatten(value) };
           counts.events += countEvents(sample);
-          if (sample.kind === "broken") log?.add(id, recordDraw(sample, value));
         }
       }
       isFinished =
@@ -226,12 +227,30 @@ class PropertySearch {
     return showSample(name, this.formatDrawCall(id), { ...sample, ...longest });
   }
 
+  /** The page describes the counterexample that it shows, and not the draw that led to it. */
+  private logFailure({ sample, id, drawn, path }: Failure): void {
+    const { log, counts } = this;
+    if (log === undefined || sample.kind !== "broken") return;
+    const { hasAddedReadBack, isLengthened, source } = sample;
+    const isRepetition = hasAddedReadBack || isLengthened;
+    log.add(id, recordDraw(sample, (isRepetition && source?.data) || drawn));
+    if (hasAddedReadBack)
+      log.notes.push(
+        "the draw passed without a guarantee, and failed when it was repeated with readBack and new keys",
+      );
+    if (isLengthened)
+      log.notes.push(
+        "the draw was undecided, and failed when it was repeated with a longer workload",
+      );
+    if (counts.draws > 1 && (isRepetition || path.includes(":")))
+      log.notes.push(`the tables and charts show the counterexample in place of draw ${id}`);
+  }
+
   private createError({ sample, path }: Failure): unknown {
     const { source } = this;
     const call = source.formatCall(path);
     const name = `the ${path.includes(":") ? "shrunk " : ""}${sample.kind === "broken" ? "counterexample" : "draw"}`;
     this.showFailure = () => showSample(name, call, sample);
-    if (path.includes(":")) this.log?.notes.push("the tables describe the draws before shrinking");
     if (sample.kind !== "broken") {
       const replay = source.formatReplay(sample.formatFile(), path);
       return sample.kind === "invalid"

@@ -30,6 +30,7 @@ export type Sample =
       readonly kind: "broken";
       readonly failed: FailedCheck;
       readonly hasAddedReadBack?: true;
+      readonly isLengthened?: true;
     })
   | (Pick<SampleRun, "formatFile"> & { readonly kind: "invalid"; readonly error: unknown });
 
@@ -157,6 +158,7 @@ function decide(
         return {
           ...longer,
           kind: "broken",
+          isLengthened: true,
           failed: { chosen: longer.scenario.cases[caseIndex]!, row },
         };
       const check = remaining.find((each) => each.row === row);

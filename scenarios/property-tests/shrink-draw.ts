@@ -7,6 +7,9 @@ import { repeatWithReadBack } from "./unguaranteed-passes.ts";
 
 export interface Failure {
   readonly sample: Extract<Sample, { kind: "broken" | "invalid" | "over-budget" }>;
+  /** The number of the draw that failed first. */
+  readonly id: number;
+  readonly drawn: unknown;
   readonly value: FlatValue;
   readonly path: string;
 }
@@ -75,7 +78,7 @@ function followShrinker(
     onRun();
     // An unknown run is not a smaller failure.
     if (sample.kind !== best.sample.kind) return true;
-    best = { sample: sample as Failure["sample"], value, path: best.path };
+    best = { ...best, sample: sample as Failure["sample"], drawn, value };
     return false;
   };
   try {

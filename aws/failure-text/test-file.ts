@@ -2,7 +2,6 @@
 
 import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
-import { workerData } from "node:worker_threads";
 import { getTestRealm } from "../clock/realm.ts";
 
 /** Jest has this object even if it does not provide the global `expect`. */
@@ -24,12 +23,11 @@ export function findTestFile(): string | undefined {
   return file?.startsWith("file:") ? fileURLToPath(file) : file;
 }
 
+/** Loads AVA only in one of its own workers, where it is already running. */
 function findAvaFile(): string | undefined {
   const [, script = ""] = process.argv;
-  // With `workerThreads: false`, a test file runs in a process.
-  const isAvaProcess =
-    process.send !== undefined && /[\\/]ava[\\/]lib[\\/]worker[\\/]/.test(script);
-  return isAvaProcess ? createRequire(script)("ava").default.meta.file : workerData?.options?.file;
+  const isAvaWorker = /[\\/]ava[\\/]lib[\\/]worker[\\/]/.test(script);
+  return isAvaWorker ? createRequire(script)("ava").default.meta.file : undefined;
 }
 
 /** Outside a test, and before Node.js 26.1, only a process that runs one test file knows it. */

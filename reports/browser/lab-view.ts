@@ -1,6 +1,7 @@
 /** Shows the worker's reply in the lab, and the cluster at the selected time. */
 
-import { drawChart } from "../viewer/draw-chart.ts";
+import type { RowFrame } from "../viewer/chart.ts";
+import { layOutChart } from "../viewer/draw-chart.ts";
 import { getById, selectAll } from "./dom.ts";
 import { mountInspector } from "./inspector.ts";
 import type { LabFault, LabView, NodeStatus } from "./lab-protocol.ts";
@@ -88,13 +89,30 @@ export function showView(view: LabView, time: number | undefined): void {
   restoreFocus();
 }
 
-/** The style sheet aligns the slider and its cursor with these margins. */
-export const laneMargins = { left: 104, right: 14 };
+/** The style sheet aligns the slider with this margin. */
+const laneMargin = 104;
+/** The page scales the lanes on paper and in a narrow window, so positions are shares of this. */
+let laneFrame: RowFrame | undefined;
 
 export function showLanes({ lanes }: LabView): void {
   const element = getById("lab-lanes");
-  const width = element.clientWidth;
-  if (width > 0) element.innerHTML = drawChart(lanes, { width, left: laneMargins.left }).markup;
+  const { svg, frame } = layOutChart(lanes, { width: element.clientWidth, left: laneMargin });
+  element.innerHTML = svg.markup;
+  laneFrame = frame;
+  showCursor();
+}
+
+function showCursor(): void {
+  const { x, width } = laneFrame!;
+  getById("lab-lanes").style.setProperty("--cursor", String(x(getSelectedTime()) / width));
+}
+
+/** Returns the time in seconds at a horizontal position over the lanes. */
+export function findLaneTime(clientX: number): number {
+  const box = getById("lab-lanes").getBoundingClientRect();
+  const { left, right, width, span } = laneFrame!;
+  const x = ((clientX - box.left) / box.width) * width;
+  return (((x - left) / (right - left)) * span.until) / 1e6;
 }
 
 export function showTime(view: LabView): void {
@@ -103,7 +121,7 @@ export function showTime(view: LabView): void {
   getById("lab-clock").textContent = text;
   getById("lab-at").textContent = text;
   timeSlider.setAttribute("aria-valuetext", text);
-  getById("lab-lanes").style.setProperty("--time", String(at / view.duration));
+  showCursor();
   for (const element of selectAll("[data-place]")) {
     const place = element.dataset.place!;
     const active = listActiveFaults(view, place);

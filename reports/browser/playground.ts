@@ -13,8 +13,8 @@ import {
   labLimits,
 } from "./lab-protocol.ts";
 import {
+  findLaneTime,
   getSelectedTime,
-  laneMargins,
   listActiveFaults,
   showControls,
   showEditor,
@@ -217,10 +217,7 @@ onClick("faults", (event) => {
   if (entry !== undefined) update({ kind: "remove", entry });
 });
 onClick("lanes", ({ clientX }) => {
-  const { left, width } = getById("lab-lanes").getBoundingClientRect();
-  const share =
-    (clientX - left - laneMargins.left) / (width - laneMargins.left - laneMargins.right);
-  timeSlider.value = String((share * view!.duration) / 1e6);
+  timeSlider.value = String(findLaneTime(clientX));
   selectTime();
 });
 getById("lab-lanes").onpointermove = (event) =>

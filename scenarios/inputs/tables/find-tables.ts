@@ -194,12 +194,15 @@ export function selectTable(
   if (tables.length === 1 || distinct.length === 1) return distinct[0] ?? tables[0]!;
   throw new AmbiguousTableError(
     `${from} defines ${countOf(tables.length, "table")}: select one, as in ${from}#${names[0]}`,
-    names,
+    tables.map(({ id }, at) =>
+      names.indexOf(names[at]!) === names.lastIndexOf(names[at]!) ? names[at]! : id,
+    ),
   );
 }
 
 /** The file defines several tables, and none was selected. */
 export class AmbiguousTableError extends InputError {
+  /** The selector of each table: its name, or its logical ID if two tables share the name. */
   readonly tables: readonly string[];
 
   constructor(message: string, tables: readonly string[]) {

@@ -66,7 +66,7 @@ test("a file with several tables gives their list", (t) => {
   const tables = [{ name: "tables.yaml", bytes: readFileSync("docs/example/tables.yaml") }];
   const { content, page } = planOnDisk(t, { tables });
   const names = content.match(/(?<=data-table=")[^"]+/g)!;
-  t.deepEqual([names.length, names[0], page], [7, "orders", undefined]);
+  t.deepEqual([new Set(names).size, names[0], page], [7, "orders", undefined]);
 });
 
 test("--help lists the options, and the options that the tab suggests need no file", (t) => {

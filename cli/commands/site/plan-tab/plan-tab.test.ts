@@ -115,7 +115,7 @@ test("the plan tab gives the command line's answers and errors for dropped files
   await choose("#plan-traffic", "log.csv");
   await choose("#plan-table", "tables.yaml");
   t.regex(await read("#plan-result"), /defines 7 tables/);
-  await page.getByRole("button", { name: "Reports", exact: true }).click();
+  await page.getByRole("button", { name: "reports", exact: true }).click();
   await expectAnswer("--table", "tables.yaml#Reports", "--workload", "log.csv");
   await page.fill("#plan-name", "tables.yaml#Reports");
   await page.press("#plan-name", "Enter");

@@ -119,6 +119,8 @@ test.serial("a window of 130 px draws the lanes [needs chromium]", async (t) => 
   // A frozen tab would never answer, and would take all memory.
   await page.locator("#lab-lanes svg[width='163'] .time").first().waitFor({ timeout: 10_000 });
   t.true((await page.locator("#lab-lanes svg").boundingBox())!.width <= 130);
+  await page.locator("#lab-lanes .time", { hasText: /^0\ss$/ }).click({ force: true });
+  t.true(Number(await page.inputValue("#lab-time")) < 0.5);
   assertQuiet();
 });
 

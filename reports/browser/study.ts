@@ -3,7 +3,7 @@
 import { measureText } from "../../properties/metrics/measure-text.ts";
 import type { StudyData } from "../study/study-protocol.ts";
 import type { CsvCell } from "../text/csv.ts";
-import { onAddressChange, parseAddress, updateAddress } from "./address.ts";
+import { hasOwnView, onAddressChange, parseAddress, updateAddress } from "./address.ts";
 import { keepFields } from "./address-fields.ts";
 import { createToolbar } from "./chart-export.ts";
 import { appendSvg, enableCopyButtons, getById, printWidth, readJson } from "./dom.ts";
@@ -34,7 +34,7 @@ function readSelection(): StudyData["selected"] {
 
 function choose(point: number, seed?: number): void {
   select(point, seed);
-  updateAddress({ case: point + 1, run: selected.seed }, { anchor: "study" });
+  if (hasOwnView()) updateAddress({ case: point + 1, run: selected.seed }, { anchor: "study" });
 }
 
 function select(
@@ -136,6 +136,8 @@ function createFigure(chart: StudyChart): HTMLElement {
 }
 
 function draw(chartWidth = container.clientWidth): void {
+  // The playground removes a study when its scenario changes.
+  if (!container.isConnected) return;
   width = chartWidth;
   markers = [];
   const charts = listStudyCharts(data, getMetric(), width, getField("against").value);
@@ -144,10 +146,11 @@ function draw(chartWidth = container.clientWidth): void {
 }
 
 keepFields({ metric: [getField("metric")], against: [getField("against")] }, () => draw());
-onAddressChange(() => {
-  const { point, seed } = readSelection();
-  select(point, seed);
-});
+if (hasOwnView())
+  onAddressChange(() => {
+    const { point, seed } = readSelection();
+    select(point, seed);
+  });
 getField("point").onchange = () => choose(getField("point").selectedIndex);
 getField("run").onchange = () => choose(selected.point, Number(getField("run").value));
 getById("study-fields").hidden = false;

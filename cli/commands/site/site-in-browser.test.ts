@@ -5,7 +5,13 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import test, { type ExecutionContext } from "ava";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
-import { findAccessibilityViolations, openBrowser } from "../../../reports/browser.test-helper.ts";
+import {
+  findAccessibilityViolations,
+  listUnprinted,
+  openAddress,
+  openBrowser,
+  printToText,
+} from "../../../reports/browser.test-helper.ts";
 import { tourStops } from "../../../reports/site/tour-stops.ts";
 import { createPersistentTestCli } from "../../commands.test-helper.ts";
 import { findLinkProblems, readSitePages } from "./site-links.test-helper.ts";
@@ -159,8 +165,7 @@ test.serial(
 test.serial("the address of a search or a list restores its view [needs chromium]", async (t) => {
   const { page } = await openSite(t, await openBrowser(t));
   const assertRestored = async (selector: string) => {
-    const other = await page.context().newPage();
-    await other.goto(page.url());
+    const other = await openAddress(page);
     t.is(await other.innerText(selector), await page.innerText(selector));
   };
   await page.goto(`${root}search.html?q=lease`);
@@ -174,6 +179,32 @@ test.serial("the address of a search or a list restores its view [needs chromium
     await assertRestored(".group:target");
   }
 });
+
+test.serial(
+  "a printed list, search or manual has every row [needs chromium] [needs pdftotext]",
+  async (t) => {
+    const { page } = await openSite(t, await openBrowser(t));
+    const compact = (text: string) => text.normalize("NFKD").replaceAll(/[^\p{L}\d]/gu, "");
+    for (const file of ["scenarios.html", "claims.html", "bugs.html", "search.html?q=lease"]) {
+      await page.goto(root + file);
+      const cells = await page
+        .locator("li.row :is(p, a, code), #matches :is(a, p)")
+        .allInnerTexts();
+      const lines = cells.flatMap((cell) => cell.split("\n"));
+      const printed = compact(await printToText(page));
+      t.true(lines.length > 5, file);
+      t.deepEqual(
+        lines.filter((line) => !printed.includes(compact(line))),
+        [],
+        file,
+      );
+    }
+    for (const file of ["docs/reports.html", "docs/example/gossip.mjs.html"]) {
+      await page.goto(root + file);
+      t.deepEqual(await listUnprinted(page), [], file);
+    }
+  },
+);
 
 const looks = {
   "in light": { colorScheme: "light" },

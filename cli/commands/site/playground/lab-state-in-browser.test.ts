@@ -2,6 +2,11 @@
 
 import test from "ava";
 import type { Page } from "playwright-core";
+import {
+  listUnprinted,
+  openAddress,
+  printToText,
+} from "../../../../reports/browser.test-helper.ts";
 import { coreScenarios } from "../../../../scenarios/catalog/core-scenarios.ts";
 import { linkTo, openLab, replayDownload, settle } from "./lab.test-helper.ts";
 
@@ -143,9 +148,34 @@ test.serial("the address of either tab restores its view [needs chromium]", asyn
   await page.click("#tab-plan");
   await page.fill("#plan-options", "--wcu 100 --rate 120/s:1h");
   await page.press("#plan-options", "Enter");
-  const other = await page.context().newPage();
-  await other.goto(page.url());
+  const other = await openAddress(page);
   t.deepEqual(await readView(other), await readView(page));
+  assertQuiet();
+});
+
+test.serial("a printout has all of either tab [needs chromium] [needs pdftotext]", async (t) => {
+  const { page, assertQuiet } = await openLab(t, "#scenario=leader-election");
+  await settle(page);
+  const text = `${await page.inputValue("#lab-text")}# ${"a long comment ".repeat(20)}that has not run`;
+  await page.fill("#lab-text", text);
+  t.deepEqual(await listUnprinted(page), []);
+  const compact = (each: string) => each.replaceAll(/\s/g, "");
+  const printed = compact(await printToText(page));
+  const places = await page
+    .locator(".lab-node :is(span, abbr):visible, .lab-fault span")
+    .allInnerTexts();
+  const lines = [...places, ...text.split("\n"), "was partitioned from a follower"];
+  t.deepEqual(
+    lines.filter((line) => !printed.includes(compact(line))),
+    [],
+  );
+
+  await page.click("#tab-plan");
+  await page.fill("#plan-options", "--wcu 100..2000 --rate 500/s:1h,3000/s:1h --max-cost 5");
+  await page.press("#plan-options", "Enter");
+  await page.locator("#panel-plan[data-state=done]").waitFor({ timeout: 300_000 });
+  t.deepEqual(await listUnprinted(page), []);
+  t.regex(await printToText(page), /limit\sof\s\$5/);
   assertQuiet();
 });
 

@@ -185,6 +185,8 @@ test.serial(
     t.regex(page.url(), /#file=[^&]*&v=3&time=[\d.]+$/, "the selected run is not part of the link");
     await click(4, "Partition zone a");
     t.is(await page.locator("#study").count(), 0, "an edit removes the outdated spread");
+    await page.goBack();
+    await page.pdf();
     assertQuiet();
   },
 );

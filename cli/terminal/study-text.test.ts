@@ -200,7 +200,7 @@ test("differences are paired by seed, and expectations are counted for each valu
   t.regex(text, /y .* \+2 ms ± 2.48 ms, within noise\n +v=z .* \+12 ms ± 2.48 ms\n/);
   t.regex(
     text,
-    /met on the 3 to 4 seeds that ran with v = x, y, but not z \(met on 2 of 4 seeds\)/,
+    /Only v = x, y meets the expectations on the 3 to 4 seeds that ran, and not z \(met on 2 of 4 seeds\)/,
   );
 });
 

@@ -91,7 +91,8 @@ test("stale strong reads and the outage agree with the checks and metrics [slow]
   const { properties } = recordings.get(strongReads)!.cases[1]!.result;
   const { reason } = properties.find(({ name }) => name === "no-stale-reads")!;
   t.true(impact.staleReads.length > 0 && reason.startsWith(`${impact.staleReads.length} of `));
-  t.true(markup.includes(`no writes for ${lengthText(metric("longestOutage") * 1_000)}`));
+  const outage = lengthText(metric("longestOutage") * 1_000);
+  t.regex(markup, new RegExp(`>no writes for [^<(]+\\(${outage} from zones? [^<]+\\)<`));
 });
 
 test("the lag picture agrees with the lag metrics [slow]", (t) => {

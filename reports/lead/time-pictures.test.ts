@@ -134,7 +134,7 @@ test("each outage has a bracket on its own side, and an unidentified loss has no
       scope: { side: "minority" },
       outage: { ...during, isUnfinished: true },
     },
-    { ...common, id: "outage-2", kind: "outage", scope: {}, outage: { from: 1e6, until: 2e6 } },
+    { ...common, id: "outage-2", kind: "outage", scope: {}, outage: { from: 1e6, until: 1.7e6 } },
     { ...common, id: "loss-1", kind: "loss", scope: { loss: "missing" }, isUnidentified: true },
   ] as const;
   const source = {
@@ -152,7 +152,7 @@ test("each outage has a bracket on its own side, and an unidentified loss has no
   t.deepEqual(majority, [
     "Majority side (zones b, c): writes",
     "100 % of 2 served",
-    "no writes for 1 s",
+    "no writes for 700 ms",
   ]);
   t.regex(render(renderPartitionLead, source)!, />at unknown times</);
 });

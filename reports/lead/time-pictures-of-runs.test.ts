@@ -92,7 +92,7 @@ test("stale strong reads and the outage agree with the checks and metrics [slow]
   const { reason } = properties.find(({ name }) => name === "no-stale-reads")!;
   t.true(impact.staleReads.length > 0 && reason.startsWith(`${impact.staleReads.length} of `));
   const outage = lengthText(metric("longestOutage") * 1_000);
-  t.regex(markup, new RegExp(`>no writes for [^<(]+\\(${outage} from zones? [^<]+\\)<`));
+  t.regex(markup, new RegExp(`no writes for [\\d.]+\\ss \\(${outage} from zones a and c\\)`));
 });
 
 test("the lag picture agrees with the lag metrics [slow]", (t) => {

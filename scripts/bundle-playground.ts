@@ -72,7 +72,7 @@ function omitReasons(text: string): string {
 }
 
 /** See `Catalog` in cli/commands/site/playground/lab-catalog.ts. */
-async function formatCatalogEntry(source: string): Promise<string> {
+export async function formatCatalogEntry(source: string): Promise<string> {
   const { text, default: scenario } = await import(new URL(source, root).href);
   const entry =
     text !== undefined && canOpenInLab(text)

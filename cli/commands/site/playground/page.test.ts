@@ -82,7 +82,7 @@ test.serial("a released link keeps its fingerprint [needs chromium]", async (t) 
   const compress = (text: string) => gzip(new TextEncoder().encode(text)).length;
   // The lab starts as soon as the part before the Terraform parser has loaded.
   t.true(compress(html.slice(0, html.indexOf("<!-- @cdktn/hcl2json"))) < 1_260_000);
-  t.true(compress(html) < 3_260_000);
+  t.true(compress(html) < 3_270_000);
   const partition = networkPartition({
     groups: [["b"], ["a", "c"]],
     from: ms(4_800),

@@ -142,7 +142,7 @@ test.serial(
     await page.locator("#case-switcher").press("ArrowUp");
     t.deepEqual(await listIds(page, ".case:visible"), ["case-1"]);
     t.deepEqual(await listIds(page, ".panel[open]:visible"), ["case-1-checks"]);
-    t.is(new URL(page.url()).hash, "#case=1");
+    t.is(new URL(page.url()).hash, "#open=case-2-checks,case-1-checks&case=1");
 
     await page.emulateMedia({ media: "print" });
     await page.evaluate("dispatchEvent(new Event('beforeprint'))");

@@ -161,7 +161,7 @@ test.serial("a study's cards name the setting on a phone [needs chromium]", asyn
   t.is(await name.evaluate((it) => getComputedStyle(it, "::before").content), '"leaderLease"');
 });
 
-test.serial("no failed check is inside a scroll box [needs chromium]", async (t) => {
+test.serial("no scroll box cuts off one of a few failed checks [needs chromium]", async (t) => {
   const { type, directory } = createTestCli(t);
   const file = `systems: [dynamodb, cassandra:ONE, postgres:local]
 workload: { rate: 10/s, keys: 5 }

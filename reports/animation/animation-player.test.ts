@@ -22,9 +22,9 @@ test("an animation plays, pauses, steps by keys and buttons, and stores its step
   t.regex(await caption(), /^storage-c has lost contact with the leader/);
   await page.locator(".film-stage").press("ArrowRight");
   t.regex(await caption(), /^storage-c runs for leader/);
-  t.is(hash(), "#film=4");
+  t.regex(hash(), /^#film=4&frame=[\d.]+$/);
   await page.locator(".film-back").click();
-  t.is(hash(), "#film=3");
+  t.regex(hash(), /^#film=3(&frame=[\d.]+)?$/);
   await page.locator(".film-strip a").first().click();
   const events = crash.steps[0]!.events!.map((event) => event.text);
   for (const [index, control] of ["play", "on", "seek", "speed"].entries()) {
@@ -62,7 +62,7 @@ test("animations that are hidden or inserted later play on their own, and leave 
   t.deepEqual(await readTitles("three"), ["old leader", "follower", "leader"]);
   t.is(await readTime("one"), crash.steps[4]!.from);
   t.is(await readTime("two"), crash.steps[0]!.until);
-  t.is(new URL(page.url()).hash, "#film=1");
+  t.is(new URL(page.url()).hash, "#film=1&open=.1");
   t.is(
     await page.locator('#one .film-node[data-machine="storage-b"]').getAttribute("data-zone"),
     "b",

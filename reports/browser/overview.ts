@@ -69,9 +69,6 @@ function enableControls(panel: HTMLElement): () => void {
     const template = document.createElement("template");
     template.innerHTML = results.get(selection)!;
     markChanges(section, template.content);
-    const open = selectAll("[data-fold][open]", section).map(({ dataset }) => dataset.fold);
-    for (const fold of selectAll("[data-fold]", template.content))
-      fold.toggleAttribute("open", open.includes(fold.dataset.fold));
     findResult(section).replaceWith(findResult(template.content));
     shown = selection;
     section.toggleAttribute("data-changed", selection !== "");

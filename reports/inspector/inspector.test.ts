@@ -278,7 +278,7 @@ test("[needs chromium] a request can be filtered, found, selected and followed",
   await page.getByRole("radio", { name: `failed ${total - served}` }).check();
   await page.locator(".request-list a").last().press("ArrowDown");
   await page.keyboard.press("Enter");
-  t.true(page.url().endsWith(`op=${failed[10]!.id}`));
+  t.regex(page.url(), new RegExp(`[#&]op=${failed[10]!.id}(&|$)`));
   for (const query of [`${failed[1]!.id}`, `r${failed[0]!.attempts.at(-1)!.id}`]) {
     await search.fill(query);
     await search.press("Enter");

@@ -87,10 +87,11 @@ function renderResultTable(table: ResultTable, linkFile?: FileLink): MarkupPart 
   if ("columns" in table) return renderScorecard(narrowTable(table), linkFile);
   if ("expectations" in table) return renderExpectations(table.expectations);
   if ("failedChecks" in table) {
-    return table.failedChecks.map(
+    const checks = table.failedChecks.map(
       ({ verdict, heading, texts }) =>
         markup`<div class="failed-check">${renderVerdictBadge(verdict, heading)}${texts.map((text) => markup`<p>${text}</p>`)}</div>`,
     );
+    return renderScrollable("Failed checks", checks.length > 0 && checks);
   }
   return renderFields(table);
 }

@@ -113,7 +113,7 @@ ${source && renderRerunPanel(result, id, source)}<div data-part>
 <div class="picture">${embedFragment(trusted(picture.charts), `${id}-`, report)}</div>
 ${renderScorecard({ ...scorecard, rows })}${!report && command}
 <p class="actions">${playground && markup`<a class="button primary" data-playground href="${playground}">Change this scenario</a>`}${reportLink}${file && markup`<a class="button" download="${file.name}" href="${toDataUrl(file.text)}">Save the ${isFileOriginal && "original "}scenario file</a>`}<span class="small soft">${isLesson(result) && explainVerdict(result)}</span></p>
-${file && markup`<details data-fold="file"><summary>Show ${file.name}</summary><pre><code>${file.text}</code></pre></details>`}</div></section>
+${file && markup`<details id="${id}-file"><summary>Show ${file.name}</summary><pre><code>${file.text}</code></pre></details>`}</div></section>
 `;
 }
 
@@ -123,7 +123,7 @@ function renderSetup(result: RunResult): Markup | undefined {
   const entries = setup.cases?.map(
     (text, index) => markup`<dt>${getCaseLabel(result, cases[index]!)}</dt><dd>${text}</dd>`,
   );
-  return markup`<details class="setup" data-fold="setup"><summary>Simulated: ${formatRunSetup(result, "brief")}</summary>${entries ? markup`<dl>${entries}</dl>` : markup`<p>${setup.text}</p>`}</details>`;
+  return markup`<details class="setup"><summary>Simulated: ${formatRunSetup(result, "brief")}</summary>${entries ? markup`<dl>${entries}</dl>` : markup`<p>${setup.text}</p>`}</details>`;
 }
 
 /** Keeps a detail that qualifies the figure. The report has the others. */

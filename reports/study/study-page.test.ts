@@ -43,7 +43,7 @@ function createStudy(vary: Variation, seeds: number, extraMetrics = 0): Study {
 }
 
 test("the table marks lower bounds, and does not show a missing metric as 0", (t) => {
-  const rows = render(createStudy({ lease: grid.lease }, 5)).match(/<tr><th scope="row">.*/g)!;
+  const rows = render(createStudy({ lease: grid.lease }, 5)).match(/<tr><th scope="row".*/g)!;
   const [first, , third] = rows.map((row) => row.replace(/(<.*?>|\s)+/g, " ").trim());
   t.is(first, "1 3 s worst: at least 5 s");
   t.is(third, "3 – –");

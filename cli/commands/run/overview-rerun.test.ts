@@ -131,7 +131,7 @@ test("a changed overview can be reloaded, shared and saved [needs chromium]", as
   await section.locator(".setup summary").click();
   await section.getByRole("radio", { name: "4s" }).click();
   await assertChanged();
-  t.is(page.url(), `${url}#scenario-1&scenario-1.lease=4s`);
+  t.is(page.url(), `${url}#scenario-1&open=scenario-1.1&scenario-1.lease=4s`);
   t.is(await section.locator(".setup dd:visible", { hasText: "leaderLease=4s" }).count(), 3);
   await follow("other.yaml");
   await waitForScroll();

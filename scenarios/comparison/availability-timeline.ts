@@ -115,8 +115,8 @@ function countOutcomes(entries: readonly TimelineEntry[], options: TimelineOptio
       totals.unserved += Number(!wasServed);
       totals.late += Number(isLate);
     }
-    const counts = windows[Math.floor(request.invoked / window)];
-    if (counts === undefined) continue;
+    // The write of a read-modify-write can follow the end of the workload.
+    const counts = windows[Math.min(Math.floor(request.invoked / window), length - 1)]!;
     counts.asked += 1;
     if (isLate) counts.late += 1;
     else if (wasServed) counts[staleRequests.has(request.last.request) ? "stale" : "fresh"] += 1;

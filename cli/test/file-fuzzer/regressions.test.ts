@@ -9,6 +9,8 @@ import { type FileRun, runFile } from "./file-run.test-helper.ts";
 
 const folder = new URL("regressions/", import.meta.url);
 
+const addedOracles = { attributes: "key-effect", "every-counter": "key-effect", strip: "compare" };
+
 for (const name of readdirSync(folder)) {
   const tier = /^(slow-writes-without-faults|write-beside-one-slow-read)\./.test(name)
     ? ""
@@ -19,8 +21,8 @@ for (const name of readdirSync(folder)) {
     file.topology = { timerPhases: "fixed", placement: "fixed", ...file.topology };
     const seed = Number(name.split(".")[1]);
     // The seed selects one rerun oracle, which need not be the one that found the defect.
-    const added = /^(attributes|every-counter)/.test(name) ? "key-effect" : "animations";
-    const oracles = [...new Set([...selectOracles(seed), added])];
+    const added = Object.entries(addedOracles).find(([start]) => name.startsWith(start))?.[1];
+    const oracles = [...new Set([...selectOracles(seed), added ?? "animations"])];
     t.deepEqual(await checkFile(createTestCli(t), file, seed, oracles), { failures: [] });
   });
 }

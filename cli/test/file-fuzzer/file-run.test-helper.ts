@@ -18,7 +18,7 @@ export interface FileRun extends CommandOutput {
   readonly result: RunResult;
   readonly cases: readonly CaseRun[];
   readonly reportPath: string;
-  /** Runs a command on this or a changed file, with the same seed and without a report. */
+  /** Runs a command on this or a changed file, with the same seed and by default without a report. */
   rerun(command: string, file: FileData, ...flags: readonly string[]): Promise<CommandOutput>;
   /** Runs a command on this file, and gives access to the files that it stored. */
   store(
@@ -79,7 +79,8 @@ export async function runFile(
       attempts: histories.get(each.name) ?? [],
       loadEnds: Number.parseFloat(file.duration ?? file.workload.length) * 1e6,
     })),
-    rerun: (command, data, ...flags) => execute(command, data, "--no-report", ...flags),
+    rerun: (command, data, ...flags) =>
+      execute(command, data, ...(flags.includes("--report") ? [] : ["--no-report"]), ...flags),
     async store(command, ...flags) {
       const [path, out] = [join(cli.directory, "file.yaml"), join(cli.directory, command)];
       writeFileSync(path, formatFile(file));

@@ -30,6 +30,7 @@ import { checkFlag } from "./flag-oracle.test-helper.ts";
 import { checkLateFault } from "./late-fault-oracle.test-helper.ts";
 import { checkLimitFlags } from "./limit-oracle.test-helper.ts";
 import { checkMatrixCell } from "./matrix-oracle.test-helper.ts";
+import { checkMinimalRun } from "./minimal-run-oracle.test-helper.ts";
 import { checkCutOff, checkEqualHistories } from "./outage-oracles.test-helper.ts";
 import { checkOutcome } from "./outcome-oracle.test-helper.ts";
 import { checkOverload } from "./overload-oracle.test-helper.ts";
@@ -277,6 +278,6 @@ export const rerunOracles: Readonly<Record<string, RerunOracle>> = {
   control: checkControl,
   copy: checkCopy,
   overload: combine(checkOverload, checkBurst),
-  limits: checkLimitFlags,
+  limits: combine(checkLimitFlags, checkMinimalRun),
   property: checkPropertyPage,
 };

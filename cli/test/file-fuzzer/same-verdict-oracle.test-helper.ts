@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from "node:util";
 import { relateToFaults } from "../../../properties/facts/incident-periods.ts";
 import { createRunScorecard } from "../../../properties/outcome/run-scorecard.ts";
 import type { Scorecard } from "../../../properties/outcome/scorecard.ts";
-import type { Comparison } from "../../../properties/results/comparison.ts";
+import type { ComparedSystem, Comparison } from "../../../properties/results/comparison.ts";
 import type { StudyPoint } from "../../../properties/results/study-result.ts";
 import { createScorecard } from "../../../reports/comparison/scorecard.ts";
 import type { SeedLine } from "../../commands/sweep/seed-line.ts";
@@ -47,6 +47,24 @@ const readCells = ({ columns, rows }: Scorecard, index: number, headings: readon
     }),
   );
 
+/** The figures beside a side's strip count only the time of the network partition. */
+function* checkStrips({ course }: ComparedSystem, { facts }: CaseRun) {
+  for (const { name, windows, totals } of course) {
+    const drawn = { sent: 0, unserved: 0, late: 0 };
+    for (const { asked, fresh, stale, late = 0 } of windows) {
+      drawn.sent += asked;
+      drawn.unserved += asked - fresh - stale - late;
+      drawn.late += late;
+    }
+    const isWhole = drawn.sent === totals!.sent;
+    for (const key of ["sent", "unserved", "late"] as const)
+      if (isWhole ? drawn[key] !== totals![key] : drawn[key] < totals![key])
+        yield `strip: ${name} draws ${drawn[key]} ${key}, beside ${totals![key]}`;
+    if (drawn.unserved > facts.requests!.total - facts.requests!.served)
+      yield `strip: ${name} draws ${drawn.unserved} unserved requests, more than the run has`;
+  }
+}
+
 async function* checkComparison({
   code: runCode,
   seed,
@@ -68,6 +86,7 @@ async function* checkComparison({
       const metric = own.measures[name] ?? own.measures[name.replace("RolledBack", "ThrownAway")];
       if (value !== metric?.value) yield `${name}: ${value} in compare, ${metric?.value} in run`;
     }
+    yield* checkStrips(column, own);
     const [compared, ordinary] = [column.result!.facts, getOwnFacts(own)].map((facts, command) => ({
       ...facts,
       ...readCells(scorecards[command]!, index, headings),

@@ -46,17 +46,20 @@ ${content}</main><div id="tip" role="status" hidden></div>
  * Renders a page without time-series charts.
  * @param scripts the script sources that the policy allows in addition to the animation script
  */
-export const renderPlainPage = (
+export function renderPlainPage(
   title: string,
   content: MarkupPart,
   scripts = "",
   { navigation }: PageOptions = {},
-): Markup =>
-  renderDocument(
+): Markup {
+  const body = markup`${navigation}<main>${content}</main>`;
+  const hasPanels = body.markup.includes("<details");
+  return renderDocument(
     title,
     `'${plainPageScript.digest}' '${playerScript.digest}' ${scripts}`.trim(),
-    markup`${navigation}<main>${content}</main><script>${trusted(plainPageScript.text)}</script>`,
+    markup`${body}${hasPanels && markup`<script>${trusted(plainPageScript.text)}</script>`}`,
   );
+}
 
 /** Adds a paragraph to the end of a complete page. */
 export const appendNote = (page: string, note: string | undefined): string =>

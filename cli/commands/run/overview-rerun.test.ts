@@ -181,7 +181,7 @@ test("a run has controls only if the page can repeat it [slow]", async (t) => {
     const words = flags.split(" ").filter(Boolean);
     const { html } = await writeOverview("other.yaml", "rate.yaml", ...words);
     t.is(html.split('class="try"').length - 1, count, flags);
-    t.is(/<script|worker-src/.test(html), count > 0, flags);
+    t.is(/id="simulator"|worker-src/.test(html), count > 0, flags);
   }
 });
 

@@ -89,7 +89,9 @@ function fitToRow(view: CaseView, row: RequestFilter, outage: OutageFacts) {
         (it) => recording.impact?.clientZones?.[table.clients[table.client[it]!]!] ?? [],
       ),
     );
-  const names = [...listZones(pending).difference(listZones(served))].sort();
+  const names = [...listZones(pending).difference(listZones(served))].sort((one, other) =>
+    one < other ? -1 : 1,
+  );
   const scope =
     names.length > 0 ? `from ${describePlaces({ kind: "zone", names })}` : "for some keys";
   return { ...gap, text: `for ${length} (${whole} ${scope})` };

@@ -17,7 +17,9 @@ test("every color has a light and a dark value", (t) => {
 
 test("every variable that a style sheet uses is defined", (t) => {
   const css = Object.values(sheets).join("");
-  const setInMarkup = new Set("cell chart-gap cluster-width columns film-delay gap series".split(" "));
+  const setInMarkup = new Set(
+    "cell chart-gap cluster-width columns film-delay gap series".split(" "),
+  );
   const undefinedNames = listNames(css, /var\(--([\w-]+)\)/g)
     .difference(listNames(css, /--([\w-]+):/g))
     .difference(setInMarkup);

@@ -54,7 +54,7 @@ export interface PropertyResult extends CheckDescription {
   readonly reason: string;
   /** The verdict is unknown because the check gave up, not because there was nothing to check. */
   readonly isIncomplete?: true;
-  /** Set on a failed numeric expectation, which only `quorate shrink` tries to shrink. */
+  /** Set on a failed numeric expectation, which sweeps and searches do not shrink. */
   readonly isNumeric?: true;
   /** The number of violations, if the check counts them. */
   readonly count?: number;

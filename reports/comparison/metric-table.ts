@@ -15,6 +15,9 @@ const outages = ["longestOutage", "minorityOutage"];
 
 export function createMetricTable({ systems, deadline }: Comparison): Scorecard {
   const checks = new Map(systems.flatMap(listChecks).map((check) => [check.name, check]));
+  // The table of expectations has the limits, with their measured values.
+  for (const { name, limit } of systems.flatMap(({ result }) => result?.properties ?? []))
+    if (limit) checks.delete(name);
   const context = [
     { deadline: deadline * 1_000, hasMinority: systems.some((it) => it.figures.minorityOutage) },
   ];

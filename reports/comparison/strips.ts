@@ -84,6 +84,9 @@ export function addStrips(scorecard: Scorecard, comparison: Comparison): Scoreca
       { text: "Share of the requests, by the time when they were sent:" },
       ...listRequestOutcomes(comparison),
       ...(faults.length > 0 && !differsByCase ? [{ look: "fault", text: "fault" }] : []),
+      ...(sides.some(Boolean)
+        ? [{ text: "A side's figures count only the time of the partition." }]
+        : []),
     ],
   };
 }

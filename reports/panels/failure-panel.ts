@@ -41,8 +41,8 @@ function renderMinimalRun(run: MinimalRun, check: string, caseLabel: string): Ma
   // A smaller run may still miss a limit, but then it also misses it without the faults.
   const minimality =
     run.cause === "timeline"
-      ? "If any one of them is removed, no fault causes the failure"
-      : "The check passes if any one of them is removed";
+      ? "Without any one of the rows below, no fault causes the failure"
+      : "The check passes without any one of the rows below";
   const hidden = rows.length - maxRows;
   return markup`<p class="finding"><b>${formatRunSize(requests.length, faults.length)} reproduce the failure.</b> The search began with ${formatRunSize(original.operations, original.faults)}, with which ${check} failed in ${caseLabel}. ${isMinimal ? minimality : "A smaller run may exist, because the search ended early"}; ${countOf(runs, "smaller run was", "smaller runs were")} tried.</p>
 <div class="wide" tabindex="0">${renderHtmlTable({

@@ -4,6 +4,7 @@ import test from "ava";
 import type { Comparison } from "../../../properties/results/comparison.ts";
 import { checkBothLayouts, openBrowser, openPage } from "../../../reports/browser.test-helper.ts";
 import { createComparisonLayout } from "../../../reports/comparison/layout.ts";
+import { createMetricTable } from "../../../reports/comparison/metric-table.ts";
 import { sum } from "../../../reports/statistics/collections.ts";
 import { compare } from "../../../scenarios/comparison/compare.ts";
 import { loadContenders } from "../../../scenarios/comparison/contenders.ts";
@@ -74,6 +75,16 @@ test("without sides, the strips add up to the shares of the run [slow]", async (
   t.deepEqual(columns.slice(0, 2), ["Writes", "Reads"]);
   t.regex(rows[2]!.cells[0]!.detail!, /^[\d.]+\s%\snot served$/);
   t.regex(rows[3]!.cells[0]!.detail!, /^[\d.]+\s%\snot served, [\d.]+\s%\slate$/);
+});
+
+test("a met limit is not listed as an outage that was not seen [slow]", async (t) => {
+  const file = createFile("{ at: 2s, partition: [leader-zone, other-zones], for: 4s }");
+  const comparison = await compareFile(`${file.replace("34s", "8s")}expect: { maxOutage: 60s }`);
+  const names = createMetricTable(comparison).rows.map(({ name }) => name);
+  t.true(names.includes("linearizable"));
+  t.notRegex(names.join(), /outage/);
+  const { legend } = createComparisonLayout(comparison, { isPage: true }).table;
+  t.regex(legend!.at(-1)!.text, /figures count only the time of the partition/);
 });
 
 test("a comparison's pictures agree with its figures in a browser [needs chromium]", async (t) => {

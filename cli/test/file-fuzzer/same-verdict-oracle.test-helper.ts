@@ -60,7 +60,9 @@ function* checkStrips({ course }: ComparedSystem, { facts }: CaseRun) {
     for (const key of ["sent", "unserved", "late"] as const)
       if (isWhole ? drawn[key] !== totals![key] : drawn[key] < totals![key])
         yield `strip: ${name} draws ${drawn[key]} ${key}, beside ${totals![key]}`;
-    if (drawn.unserved > facts.requests!.total - facts.requests!.served)
+    // On a side, a request that outlasts the network partition is unserved even if it succeeds later.
+    const isSide = name !== "writes" && name !== "reads";
+    if (!isSide && drawn.unserved > facts.requests!.total - facts.requests!.served)
       yield `strip: ${name} draws ${drawn.unserved} unserved requests, more than the run has`;
   }
 }

@@ -51,7 +51,7 @@ module.exports = {
     text: "HTML escaping, CSV and links",
     statistics: "the quantiles and intervals that pages show",
     summary: "the layout of each kind of result, which the terminal and the pages render",
-    style: "style sheets and themes",
+    style: "CSS files, which the build minifies into one module",
     drawing: "text fitting, legends and patterns in SVG",
     layout: "the page frame, and the HTML of a result's summary",
     viewer: "time charts, and the data of a case that they draw",

@@ -112,5 +112,5 @@ test("other deployments have a setup, a title and a legible picture [check]", as
   t.is(title, "A simulation of PostgreSQL, MySQL and DynamoDB");
   t.regex(sections[0]!.setup, /PostgreSQL.* 3 faults occurred\..*MySQL.* 3 faults occurred\./);
   t.regex(sections[1]!.setup, /in 2 Regions\. Workload of 2 groups of clients, per group: 10 req/);
-  t.deepEqual([".film-zone", '.film-zone[x="0"]'].map(sections[1]!.count), [4, 2]);
+  t.deepEqual([".film-zone", '.film-zone[x="0"]'].map(sections[1]!.count), [6, 2]);
 });

@@ -22,7 +22,7 @@ test.serial(
     const tables = text.match(/^ {2}case \|.*/gm)!.map((line) => line.trim());
     t.deepEqual(tables, [
       "case | write outage | failovers",
-      "case | lost writes | not served",
+      "case | lost writes | write outage",
       "case | writes not served, majority side | writes not served, minority side | stale reads",
       "case | median lag | longest lag | stale queries | not served",
       "case | requests throttled",

@@ -31,7 +31,7 @@ function withFiles(t: ExecutionContext, files: Record<string, string> = {}) {
 const listMatches = (text: string, pattern: RegExp) =>
   [...text.matchAll(pattern)].map(([, it]) => it);
 
-test("a section has the columns that differ, and a chart for each case of the answer [slow]", async (t) => {
+test("a section has the columns that differ, and a chart for each case [slow]", async (t) => {
   const cases = `systems: dynamodb
 workload: { rate: 20/s, reads: strong }
 duration: 4s
@@ -47,7 +47,7 @@ answer:
   const [header, first, second] = read().split('<section class="scenario"');
   t.notRegex(header!, /Verdict:/);
   t.regex(first!, /class="lesson"><p><b>A crash left writes unavailable/);
-  t.deepEqual(listMatches(first!, /<figure><figcaption><b>(.*?)</g), ["crash", "calm"]);
+  t.deepEqual(listMatches(first!, /<figure><figcaption><b>(.*?)</g), ["crash", "calm", "unnamed"]);
   const columns = listMatches(first!, /scope="col">(.*?)</g);
   t.true(columns.includes("Write outage"));
   t.false(columns.includes("Consistency") || columns.includes("Lost writes"));

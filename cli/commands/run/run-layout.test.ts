@@ -124,7 +124,7 @@ test("an overview opens with a file's own answer", async (t) => {
 test("a topic's answer has its result, and two equal cases share a row [slow]", async (t) => {
   t.regex(
     await run(t, "cp-vs-ap --seed 7 --set partition=5s --no-report"),
-    /consistency\?\nPartitioned for 60\ss, DynamoDB with strong reads /,
+    /consistency\?\nPartitioned for 5\ss, DynamoDB with strong reads /,
   );
   const out = await run(t, "quorum-writes --seed 7 --set quorum=1 --no-report");
   t.is(out.match(/^✖ W=1, failover /gm)?.length, 1);

@@ -48,7 +48,11 @@ export function summarizeRun(result: RunResult, inputs?: RecordedInputs): Result
     (!result.capacity && result.changes?.some(({ name }) => name === "custom workload") === true);
   const tables = [inputs?.tableLines ?? []];
   const layout = createRunLayout(result, { isPage: true, showsPrice, tables });
-  return { layout, answer: describeRunAnswer(result, true) };
+  const answer = describeRunAnswer(result, true);
+  const { tone, label, suffix, details = [] } = answer;
+  // Harm to data displaces the other findings from a case's short answer, so the outcome follows.
+  const outcome = tone === "bad" && layout.caseAnswers?.length ? [markup`${label}${suffix}`] : [];
+  return { layout, answer: { ...answer, details: [...outcome, ...details] } };
 }
 
 /** @param hasTables the checks that failed follow the answer */

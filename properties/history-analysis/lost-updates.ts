@@ -154,16 +154,24 @@ function groupByPeriod(increments: readonly Operation[], resets: readonly Operat
   });
 }
 
-/** A single log also orders the increments that overlap a reset in time. */
+/**
+ * A single write order also separates the increments that overlap a reset in time. It is that of the
+ * log if the log was observed, and otherwise that of the versions in the responses.
+ */
 function countDuplicatesInLog(increments: readonly Operation[], resets: readonly Operation[]) {
-  const logged = resets.filter(
-    ({ outcome, position, client }) => outcome === "ok" || position !== undefined || client === -1,
+  const field = increments.every(({ position }) => position !== undefined) ? "position" : "version";
+  // Only the log shows that a reset without a response had no effect.
+  const applied = resets.filter(
+    ({ outcome, position, client }) =>
+      field === "version" || outcome === "ok" || position !== undefined || client === -1,
   );
-  const writes = [...increments, ...logged];
-  if (writes.some(({ position, key }) => position === undefined || key !== writes[0]!.key))
-    return 0;
-  const positions = logged.map(({ position }) => position!).sort((one, other) => one - other);
-  const periods = groupBy(increments, ({ position }) => countBefore(positions, position!));
+  const writes = [...increments, ...applied];
+  // A write without a response has version 0.
+  const isOrdered = ({ position, version }: Operation) =>
+    field === "position" ? position !== undefined : Boolean(version);
+  if (writes.some((write) => !isOrdered(write) || write.key !== writes[0]!.key)) return 0;
+  const positions = applied.map((reset) => reset[field]!).sort((one, other) => one - other);
+  const periods = groupBy(increments, (each) => countBefore(positions, each[field]!));
   return [...periods.values()].reduce((sum, members) => sum + countDuplicatePuts(members), 0);
 }
 

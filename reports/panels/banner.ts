@@ -4,6 +4,7 @@ import { findHeadlineIncident } from "../../properties/outcome/incidents.ts";
 import {
   describeOutcome,
   formatDetail,
+  formatHeadline,
   nameCapacityAnswer,
   opensWithCapacity,
 } from "../../properties/outcome/outcome.ts";
@@ -19,6 +20,7 @@ import { formatReportCommand } from "../layout/inputs-panel.ts";
 import type { PageAnswer } from "../layout/page-header.ts";
 import { type ResultSummary, renderSummary } from "../layout/result-summary.ts";
 import { capitalizeFirst } from "../layout/verdict-badge.ts";
+import { toNote } from "../summary/layout.ts";
 import { listRunExpectations } from "../summary/run-expectations.ts";
 import { createRunLayout } from "../summary/run-layout.ts";
 import { type Markup, type MarkupPart, markup } from "../text/escape.ts";
@@ -49,10 +51,10 @@ export function summarizeRun(result: RunResult, inputs?: RecordedInputs): Result
   const tables = [inputs?.tableLines ?? []];
   const layout = createRunLayout(result, { isPage: true, showsPrice, tables });
   const answer = describeRunAnswer(result, true);
-  const { tone, label, suffix, details = [] } = answer;
-  // Harm to data displaces the other findings from a case's short answer, so the outcome follows.
-  const outcome = tone === "bad" && layout.caseAnswers?.length ? [markup`${label}${suffix}`] : [];
-  return { layout, answer: { ...answer, details: [...outcome, ...details] } };
+  if (answer.tone !== "bad" || !layout.caseAnswers?.length) return { layout, answer };
+  // Harm to data displaces the other findings from a case's short answer, so a note has them.
+  const lines = [...(layout.lines ?? []), toNote(formatHeadline(describeOutcome(result)))];
+  return { layout: { ...layout, lines }, answer };
 }
 
 /** @param hasTables the checks that failed follow the answer */

@@ -50,8 +50,9 @@ export const renderGroup = (group: ScorecardRow["group"], span: number) =>
 const renderName = ({ name, link, detail }: ScorecardRow, heading: string): Markup =>
   markup`<th scope="row" data-heading="${heading}">${link ? markup`<a href="${link}">${name}</a>` : name}${detail && markup` <span class="soft">${detail}</span>`}</th>`;
 
-/** A narrow column would otherwise put "none seen" on two lines. */
-const keepShort = (text: string) => (text.length < 10 ? text.replaceAll(" ", "\u00a0") : text);
+/** A narrow column would otherwise put "none seen", or a number and its unit, on two lines. */
+const keepShort = (text: string) =>
+  text.replace(text.length < 10 ? / /g : /(?<=\d) (?=(?:[µm]?s|min|h)\b|%)/g, "\u00a0");
 
 function renderCell(
   cell: ScorecardCell | undefined,

@@ -1,5 +1,5 @@
 import test from "ava";
-import { countLostIncrements } from "../../history-analysis/lost-updates.ts";
+import { countLostIncrements, countLostUpdates } from "../../history-analysis/lost-updates.ts";
 import { readSample } from "../samples/read-sample.test-helper.ts";
 import { noLostUpdates } from "./no-lost-updates.ts";
 
@@ -73,6 +73,19 @@ test("increments can be lost before and after a delete, but not by it", (t) => {
       ),
     );
   t.deepEqual([count(2, 2), count(1, 2), count(1, 1)], [0, 1, 2]);
+});
+
+test("without the log, versions order the increments that overlap a delete", (t) => {
+  const count = (deleteVersion: number, secondVersion: number) => {
+    const history = historyOf(
+      "client-1 put counter-0=1 0..9 ok at 1",
+      `client-2 put counter-0=1 0..9 ok at ${secondVersion}`,
+      `client-3 delete counter-0 0..9 ok at ${deleteVersion}`,
+    );
+    const operations = history.operations.map(({ position: _, ...operation }) => operation);
+    return countLostUpdates({ ...history, operations });
+  };
+  t.deepEqual([count(3, 2), count(2, 3)], [1, 0]);
 });
 
 test("two puts of the same number lose an increment even if that counter has no final read", (t) => {

@@ -40,7 +40,7 @@ answer:
     and Cassandra at {level} {cap of Cassandra ONE}.
   cause:
     case: DynamoDB
-    text: A replica that is cut off must reject requests or risk stale results.
+    text: An isolated replica must reject requests or risk stale results.
 headline: [DynamoDB, Dynamo R1W1]
 picture: partition
 metrics: [majorityWritesNotServed, minorityWritesNotServed, staleReads]

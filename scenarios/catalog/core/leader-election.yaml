@@ -35,7 +35,7 @@ answer:
     - Cutting off a follower left {outage of follower cut off}.
   cause:
     case: leader crash
-    text: "Failover usually takes the longer assumed wait: failure detection ({detection}) or the old lease ({lease})."
+    text: "The longer assumed wait usually decides: detection ({detection}) or lease ({lease})."
 metrics: [longestOutage, failovers]
 demonstration: { comparedQuestion: How long do writes stop when the leader crashes? }
 

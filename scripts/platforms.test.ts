@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from "node:fs";
+import { closeSync, globSync, mkdtempSync, openSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -33,9 +33,10 @@ test("Windows writes the same files as Linux [needs package] [needs wine] [needs
   t.regex(check("wine", findWindowsNode()!, ...script, windows, linux), /passed: they equal/);
 });
 
-test("actionlint accepts the workflow [needs actionlint]", (t) => {
-  const workflow = ".github/workflows/platforms.yml";
-  const { status, stdout, stderr } = spawnSync("actionlint", [workflow], { cwd, encoding: "utf8" });
+test("actionlint accepts the workflows [needs actionlint]", (t) => {
+  const workflows = globSync(".github/workflows/*.yml", { cwd });
+  t.not(workflows.length, 0);
+  const { status, stdout, stderr } = spawnSync("actionlint", workflows, { cwd, encoding: "utf8" });
   t.is(status, 0, stdout + stderr);
 });
 

@@ -5,7 +5,10 @@ import test from "ava";
 import { installedPackage, root } from "./paths.js";
 
 for (const [script, title] of Object.entries({
-  package: "the README's commands, the example project and the import paths work [check]",
+  package:
+    "the package is small, and the README, the example project and the import paths work [check]",
+  "package-commands": "every command runs from the tarball [needs redis-server]",
+  "package-git": "the package installs from a Git URL, and runs the five topics [needs git]",
   "package-cache": "the library's code cache changes no result, and AVA prints a failure once",
   "package-pytest": "a boto3 project finds and replays a bug [needs pytest]",
   "package-maven": "a Maven project finds and replays a bug [needs mvn]",

@@ -37,5 +37,17 @@ export const listScenarioSources = () =>
     .filter((file) => /^scenarios\/catalog\/[a-z-]+\/[a-z0-9-]+(\.generated)?\.ts$/.test(file))
     .sort();
 
+/** Lists the modules that the CLI finds by reading their folders, and then imports by URL. */
+export const listCatalogSources = () => [
+  ...listScenarioSources(),
+  // The CLI imports these too, because only a module's exports show that it is no scenario.
+  ...readdirSync(new URL("scenarios/catalog/", root))
+    .filter((file) => /^[a-z0-9-]+\.ts$/.test(file))
+    .map((file) => `scenarios/catalog/${file}`),
+  ...readdirSync(new URL("scenarios/bugs/", root)).map(
+    (system) => `scenarios/bugs/${system}/catalog.ts`,
+  ),
+];
+
 /** @param {string} source the path of a scenario's module or file */
 export const toScenarioName = (source) => source.replace(/^.*\/|\..*$/g, "");

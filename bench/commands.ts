@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { type Benchmark, type BenchmarkResult, type Effort, scaled } from "./benchmark.ts";
 import { crashStandbys, orders, smallPages } from "./growth-cases.ts";
+import { measureInitialItems } from "./initial-items.ts";
 import { median } from "./measure.ts";
 import { measureEmptyProcess, measureInEmptyFolder, program } from "./process-usage.ts";
 
@@ -178,7 +179,7 @@ export const growth: Benchmark = {
   name: "growth",
   about: "scenario files with a large table or a long backlog",
   run(effort) {
-    const [rate, keys] = [scaled(200, effort), scaled(10_000, effort)];
+    const rate = scaled(200, effort);
     const files = {
       "small pages on PostgreSQL": {
         systems: "postgres",
@@ -196,23 +197,18 @@ export const growth: Benchmark = {
         workload: { rate },
         ...crashStandbys(30),
       },
-      "initial items on Cassandra": {
-        systems: "cassandra",
-        table: {},
-        workload: { keys: `zipf:0.99:${keys}` },
-        duration: "2s",
-      },
     };
     const folder = mkdtempSync(join(tmpdir(), "quorate-bench-"));
     const path = join(folder, "scenario.json");
     try {
-      return Object.entries(files).flatMap(([name, file]) => {
+      const results = Object.entries(files).flatMap(([name, file]) => {
         writeFileSync(path, JSON.stringify(file));
         return measureCommand(
           { name, args: [...toArguments("run --seed 1 --jobs 1"), path] },
           effort,
         );
       });
+      return [...results, ...measureInitialItems(effort)];
     } finally {
       rmSync(folder, { recursive: true });
     }

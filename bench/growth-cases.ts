@@ -74,7 +74,7 @@ export const growthCases: Readonly<Record<string, GrowthCase>> = {
     describe: (size) => ({ workload: { rate: 20 * size }, ...crashStandbys(20) }),
   },
   "initial items": {
-    systems: ["cassandra", "dynamo"],
+    systems: ["cassandra", "dynamo", "dynamodb", "mongodb", "postgres"],
     isInCheck: true,
     describe: (size) => ({
       table: {},

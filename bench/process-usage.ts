@@ -32,6 +32,7 @@ export interface ProcessUsage {
   readonly firstOutputMs: number;
   /** The peak resident set size. */
   readonly megabytes: number;
+  readonly stdout: string;
 }
 
 /** @throws Error if the process fails */
@@ -41,7 +42,7 @@ export function measureProcess(
   node = process.execPath,
 ): ProcessUsage {
   const started = performance.now();
-  const { stderr, status } = spawnSync(
+  const { stdout, stderr, status } = spawnSync(
     node,
     ["--import", `data:text/javascript,${encodeURIComponent(reportHook)}`, ...args],
     { encoding: "utf8", cwd },
@@ -57,6 +58,7 @@ export function measureProcess(
     wallMs,
     firstOutputMs: Number(firstOutputMs),
     megabytes: Number(kilobytes) / 1_024,
+    stdout,
   };
 }
 

@@ -18,6 +18,7 @@ import {
 } from "./possible-writes.ts";
 import { readUnits, writeUnits } from "./rules/capacity-units.ts";
 import { mergeTokenAttempts } from "./single-item-operations.ts";
+import { omitUnobservedItems } from "./untouched-items.ts";
 
 /**
  * Maps each charged operation, in order, to the units that it may have consumed on the base table,
@@ -33,9 +34,10 @@ export const computeExpectedUnits = (history: History): Map<Operation, readonly 
  * @param phase selects the operations; by default all
  */
 export function* iterateExpectedUnits(
-  { operations }: History,
+  history: History,
   phase?: Operation["phase"],
 ): Generator<[operation: Operation, units: readonly number[]], void> {
+  const { operations } = omitUnobservedItems(history);
   // Merge the attempts that share an idempotency token, because a replayed transaction does not
   // write again. Then split each transaction into its writes.
   const merged = mergeTokenAttempts(operations);

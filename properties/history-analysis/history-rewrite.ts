@@ -1,6 +1,7 @@
 import type { Operation, PartOperation } from "../../sim/client/history.ts";
 import { itemName } from "../../sim/parts/requests/item-key.ts";
 import { defineHistoryCheck, type HistoryCheck, runCheck } from "../contracts/property.ts";
+import { omitUnobservedItems } from "./untouched-items.ts";
 
 /**
  * Applies a check to a rewritten history, for a system whose guarantees are stronger or weaker than
@@ -12,8 +13,11 @@ export const onRewrittenHistory = (
 ): HistoryCheck =>
   defineHistoryCheck({
     ...property,
-    check: (history) =>
-      runCheck(property, { ...history, operations: rewrite(history.operations.map(toPlain)) }),
+    check(recorded) {
+      const history = omitUnobservedItems(recorded);
+      const operations = rewrite(history.operations.map(toPlain));
+      return runCheck(property, { ...history, operations });
+    },
   });
 
 /** A long history's operations are views with getters, which a spread would not copy. */

@@ -52,6 +52,7 @@ export function getNextFinalReadItem(state: ClientState): ItemKey | undefined {
   const { created: createdItems } = state.keys;
   if (position >= assignedItems.length) return createdItems?.[position - assignedItems.length];
   if (written === undefined) return assignedItems[position];
-  const unwritten = assignedItems.filter((item) => !written.has(itemName(item)));
-  return [...written.values(), ...unwritten][position];
+  if (position < written.size) return [...written.values()][position];
+  let next = written.size;
+  return assignedItems.find((item) => !written.has(itemName(item)) && next++ === position);
 }

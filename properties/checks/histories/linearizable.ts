@@ -1,5 +1,5 @@
 import { getEnd, getStart } from "../../../sim/client/event-order.ts";
-import type { Operation } from "../../../sim/client/history.ts";
+import type { History, Operation } from "../../../sim/client/history.ts";
 import { isPaged, isStrong, isWeak } from "../../../sim/client/history.ts";
 import { toSeconds } from "../../../sim/kernel/time.ts";
 import { appendTo } from "../../../sim/parts/collections/group-by.ts";
@@ -8,6 +8,7 @@ import { counted } from "../../../sim/parts/text/counted.ts";
 import { defineHistoryCheck, type Finding, type HistoryCheck } from "../../contracts/property.ts";
 import { observesState, requireObservedWrite } from "../../history-analysis/observed-writes.ts";
 import { splitTransactions } from "../../history-analysis/single-item-operations.ts";
+import { omitUntouchedItems } from "../../history-analysis/untouched-items.ts";
 import { checkLinearizable } from "../linearizability/check.ts";
 import { explainEarliestViolation } from "../linearizability/explain.ts";
 import { isLegalInLoggedOrder, type LoggedWrite } from "../linearizability/logged-order.ts";
@@ -29,7 +30,7 @@ export const linearizable = defineHistoryCheck({
     "Writes and strongly consistent reads of a key appear to take effect one at a time, each between its request and its response.",
   source: "Herlihy and Wing 1990; claim R3",
 
-  check: ({ operations }) => requireStrongObservation(searchLinearization(operations), operations),
+  check: (history) => checkHistory(history),
 });
 
 /** Returns an item's writes in the order of the system's final log. */
@@ -40,11 +41,12 @@ type LogReader = (item: string) => readonly LoggedWrite[];
  * linearization.
  */
 export const linearizableGivenLog = (readLog: LogReader): HistoryCheck =>
-  defineHistoryCheck({
-    ...linearizable,
-    check: ({ operations }) =>
-      requireStrongObservation(searchLinearization(operations, readLog), operations),
-  });
+  defineHistoryCheck({ ...linearizable, check: (history) => checkHistory(history, readLog) });
+
+function checkHistory(history: History, readLog?: LogReader): Finding {
+  const { operations } = omitUntouchedItems(history);
+  return requireStrongObservation(searchLinearization(operations, readLog), operations);
+}
 
 /** Requires evidence from the requests that linearizability and serializability cover. */
 export function requireStrongObservation(
@@ -110,7 +112,7 @@ export const splitIntoKeyHistories = (operations: readonly Operation[]): Part<Op
 
 type KeyCalls = readonly [key: string, calls: readonly Operation[]];
 
-/** This is the whole history of most preloaded items, and it is always linearizable. */
+/** This is the whole history of most initial items in a stored run, and it is always linearizable. */
 const isSinglePut = ([first, second]: readonly Operation[]): boolean =>
   second === undefined &&
   first!.kind === "put" &&

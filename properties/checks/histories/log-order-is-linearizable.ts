@@ -2,6 +2,7 @@ import type { History } from "../../../sim/client/history.ts";
 import type { SimTime } from "../../../sim/kernel/time.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
 import { defineHistoryCheck, type Finding } from "../../contracts/property.ts";
+import { omitUntouchedItems } from "../../history-analysis/untouched-items.ts";
 import type { ItemOrder, LogOrderViolation } from "../log-order/item-order.ts";
 import { replayItemOrder } from "../log-order/log-replay.ts";
 import { buildItemOrders } from "../log-order/order-builder.ts";
@@ -33,8 +34,8 @@ export interface LogOrderResult {
   readonly isComplete: boolean;
 }
 
-export function checkLogOrder({ operations }: History): LogOrderResult {
-  const itemOrders = buildItemOrders(operations);
+export function checkLogOrder(history: History): LogOrderResult {
+  const itemOrders = buildItemOrders(omitUntouchedItems(history).operations);
   const checkable = itemOrders.filter(
     (order) => !hasUnknownPosition(order) && !hasUnknownOutcome(order),
   );

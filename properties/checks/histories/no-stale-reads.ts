@@ -22,6 +22,7 @@ import { checkQueries } from "../../history-analysis/staleness/stale-queries.ts"
 import { listStaleReads } from "../../history-analysis/staleness/stale-reads.ts";
 import { findConflictingReads } from "../../history-analysis/staleness/write-order.ts";
 import { indexWrittenItems } from "../../history-analysis/staleness/written-items.ts";
+import { omitUnobservedItems, omitUntouchedItems } from "../../history-analysis/untouched-items.ts";
 import { searchLinearization } from "./linearizable.ts";
 
 /**
@@ -37,7 +38,7 @@ export const noStaleGets = defineHistoryCheck({
   source: "claims R1, R3; developer guide, read consistency",
 
   check(recorded) {
-    const history = renumberReusedPositions(recorded);
+    const history = renumberReusedPositions(omitUntouchedItems(recorded));
     const { operations, finalState } = history;
     const reads = operations.filter(isCheckedRead);
     if (reads.length === 0) return explainMissingRequests(operations, "read");
@@ -82,7 +83,7 @@ export const includeQueries = (gets: HistoryCheck): HistoryCheck =>
       const finding = gets.check(history);
       if (finding.verdict === "broken") return finding;
       const { facts, stale } = checkQueries(
-        renumberReusedPositions(history),
+        renumberReusedPositions(omitUnobservedItems(history)),
         history.indexDefinitions ?? [],
       );
       if (facts.length === 0) return finding;

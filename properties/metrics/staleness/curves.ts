@@ -18,6 +18,7 @@ import {
 import type { MissingItems } from "../../history-analysis/staleness/stale-queries.ts";
 import { checkQueries } from "../../history-analysis/staleness/stale-queries.ts";
 import { type CheckedReads, checkReads } from "../../history-analysis/staleness/stale-reads.ts";
+import { omitUnobservedItems } from "../../history-analysis/untouched-items.ts";
 import type { QueryFacts } from "../../results/case-facts.ts";
 import type { StaleRequest } from "../../results/incident.ts";
 import type { Measure } from "../../results/measure.ts";
@@ -47,7 +48,7 @@ export function computeStaleness(
   /** How long before each stale eventual read the write that it missed was acknowledged. */
   readonly ages: CountedValues;
 } {
-  const history = renumberReusedPositions(recorded);
+  const history = renumberReusedPositions(omitUnobservedItems(recorded));
   const {
     facts: queries,
     stale: staleQueries,

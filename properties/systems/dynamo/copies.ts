@@ -19,7 +19,7 @@ export function describeDynamoCopies(
   return copies;
 }
 
-export const describeVersions = (versions: Versions): string =>
+const describeVersions = (versions: Versions): string =>
   versions.map(formatVersionId).join(" and ");
 
 /** A machine's versions of a key, including those that it holds as hints. */

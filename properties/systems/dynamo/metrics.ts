@@ -3,11 +3,11 @@
 import type { History } from "../../../sim/client/history.ts";
 import { seconds, toSeconds } from "../../../sim/kernel/time.ts";
 import { node } from "../../../sim/systems/dynamo/node.ts";
+import { areSameVersions } from "../../../sim/systems/dynamo/versions.ts";
 import type { World } from "../../contracts/property.ts";
 import type { Recorder } from "../../contracts/system-checks.ts";
 import { KeyCount } from "../../recorders/key-count.ts";
 import type { Measure, Measures } from "../../results/measure.ts";
-import { describeVersions } from "./copies.ts";
 import { findCartAdditions } from "./histories/set-additions-survive.ts";
 
 /**
@@ -56,7 +56,7 @@ function countDivergentKeys(world: World, count: KeyCount): number {
   const stores = world.instancesOf(node).map(({ state }) => state.keys);
   return count.update(stores, (key) => {
     const copies = stores.map((keys) => keys.get(key)).filter((copy) => copy !== undefined);
-    return new Set(copies.map(({ versions }) => describeVersions(versions))).size > 1;
+    return copies.some(({ versions }) => !areSameVersions(versions, copies[0]!.versions));
   });
 }
 

@@ -9,20 +9,22 @@ import { defineReplicaLag } from "../../metrics/replica-lag.ts";
 export function recordReplicaLag(loadEnds: number, permanent?: PermanentFaults) {
   const numbers = new Map<string, number>();
   const getNumber = (key: string, version: Version): number => {
+    // Only the version of an initial item has this count.
+    if (version.count === 0) return 0;
     const id = `${version.node} ${version.count} ${key}`;
     return numbers.get(id) ?? numbers.set(id, numbers.size + 1).size;
   };
   return defineReplicaLag(
     node,
     { events: ["persisted"] },
-    ({ actor: { state }, event }, report) => {
+    ({ actor: { state }, event }, report, now) => {
       const usesTime = state.setup.config.conflictResolution === "last-writer-wins";
       const reportItem = (key: string): void => {
         const versions = state.keys.get(key)?.versions ?? [];
         const positions = versions.map((each) => (usesTime ? each.at : getNumber(key, each)));
         report(key, Math.max(0, ...positions), getHomeReplicas(state, getCachedRingPosition(key)));
       };
-      if (event === undefined) for (const key of state.keys.keys()) reportItem(key);
+      if (event === undefined && now > 0) for (const key of state.keys.keys()) reportItem(key);
       if (event?.kind !== "persisted" || event.record.kind !== "keep") return;
       // A hinted version reaches its replica later, but must be numbered before its successors.
       for (const version of event.record.versions) getNumber(event.record.key, version);

@@ -55,7 +55,7 @@ export const emptyRow: Row = { tombstone: undefined, cells: [] };
 
 /** Merges two versions of a row. Returns `one` itself if `other` adds nothing. */
 export function mergeRows(one: Row, other: Row): Row {
-  if (one === other) return one;
+  if (one === other || one === emptyRow) return other;
   if (isSinglePlainCell(one) && isSinglePlainCell(other)) {
     const [first, second] = [one.cells[0]!, other.cells[0]!];
     // Fast path: most rows have one column, and timestamps rarely tie.

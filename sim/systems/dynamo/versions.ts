@@ -76,6 +76,7 @@ const reconcilesByClock = ({ conflictResolution, bugs }: Config): boolean =>
 export function mergeVersions(existing: Versions, others: Versions, config: Config): Versions {
   if (existing === others || others.length === 0) return existing;
   if (!reconcilesByClock(config)) return reconcileVersions([...existing, ...others], config);
+  if (existing.length === 0) return others;
   // Merge the two sorted lists. Within each list no version supersedes another, so each version is
   // checked only against the other list.
   const merged: Version[] = [];

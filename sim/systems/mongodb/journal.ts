@@ -127,7 +127,8 @@ export function installDataSnapshot(
   state: MemberState,
   { at, documents, terms }: DataSnapshot,
 ): void {
-  state.documents = new Map(documents.map(([key, version]) => [key, [version]]));
+  state.documents = new Map();
+  for (const [key, version] of documents) state.documents.set(key, [version]);
   state.log = emptyLog((getOpTimeLsn(at) + 1) as Lsn);
   state.terms = [...terms];
   state.last = at;

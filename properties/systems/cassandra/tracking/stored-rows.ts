@@ -11,6 +11,7 @@ import type {
 import type { NodeSetup, NodeState } from "../../../../sim/systems/cassandra/state.ts";
 import type { RoleStep } from "../../../contracts/property.ts";
 import { getLatestTimestamp } from "../rules/last-write-wins.ts";
+import type { Quorum } from "../rules/quorums.ts";
 import type { DataLosses } from "./data-losses.ts";
 import type { Confirmation, KeyLog, Mutation } from "./key-log.ts";
 import { listMutations, listRows } from "./request-terms.ts";
@@ -20,17 +21,23 @@ export function confirmInitialItem(
   log: KeyLog,
   { key, timestamp }: Mutation,
   replicas: readonly Address[],
-  { cluster: { dataCentres, places } }: NodeSetup,
+  quorum: Quorum,
 ): void {
   for (const address of replicas) log.stored.set(address, timestamp);
   log.receivers.set(timestamp, [...replicas]);
-  const byDataCenter = dataCentres.map(
-    (name) => replicas.filter((each) => places[each]!.dataCentre === name).length,
-  );
-  const quorum = { total: replicas.length, byDataCenter };
   const counts = { added: 0, subtracted: 0, diskLosses: 0, unsafeChanges: 0 };
   log.confirm({ key, timestamp, quorum, by: "acknowledged", step: -1, ...counts });
 }
+
+export const toFullQuorum = (
+  replicas: readonly Address[],
+  { cluster: { dataCentres, places } }: NodeSetup,
+): Quorum => ({
+  total: replicas.length,
+  byDataCenter: dataCentres.map(
+    (name) => replicas.filter((each) => places[each]!.dataCentre === name).length,
+  ),
+});
 
 export function listInitialMutations({
   initialItems = [],

@@ -1,4 +1,4 @@
-import { listSortedEntries } from "../../../../sim/parts/collections/ordered-map.ts";
+import { listEntries } from "../../../../sim/parts/collections/ordered-map.ts";
 import { parseItemKey } from "../../../../sim/parts/items/primary-key.ts";
 import { itemName, toItemKey } from "../../../../sim/parts/requests/item-key.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
@@ -79,7 +79,7 @@ function collectGlobalTables(world: World): Map<string, Map<string, RegionConten
       regions.set(replica.region, { items: new Map(), initialKeys: new Set(), ranges: [] });
     const { items, initialKeys, ranges } = regions.get(replica.region)!;
     ranges.push(state.range);
-    for (const [key, { value, bytes, extras, lsn }] of listSortedEntries(state.items)) {
+    for (const [key, { value, bytes, extras, lsn }] of listEntries(state.items)) {
       if (value === undefined || !owns(state.range, key)) continue;
       items.set(key, formatItem(value, bytes, extras?.attributes));
       if (lsn <= (state.setup.born ?? 0)) initialKeys.add(key);

@@ -1,4 +1,4 @@
-import { listSortedEntries } from "../../../../sim/parts/collections/ordered-map.ts";
+import { listEntries } from "../../../../sim/parts/collections/ordered-map.ts";
 import { preloadLsn } from "../../../../sim/systems/dynamodb/deployment/preloaded-items.ts";
 import type { Item } from "../../../../sim/systems/dynamodb/messages/records.ts";
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
@@ -15,7 +15,7 @@ export function readInitialItems(
 ): readonly (readonly [name: string, item: Item])[] {
   if (!claimInitialItems(visited, state)) return noItems;
   const { table = "" } = state.setup;
-  return listSortedEntries(state.items).map(([key, item]) => [`${table} ${key}`, item]);
+  return listEntries(state.items).map(([key, item]) => [`${table} ${key}`, item]);
 }
 
 /** Returns true for the first replica of each partition that has the initial items. */

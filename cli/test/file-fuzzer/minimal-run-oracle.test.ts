@@ -13,7 +13,7 @@ test("the minimal-run oracle notices a cause that the run without faults refutes
   const run = (await runFile(createTestCli(t), file, 1)) as FileRun;
   t.deepEqual(await Array.fromAsync(checkMinimalRun(run)), []);
   // The outage remains when the faults are removed.
-  const rerun = (command, data, ...flags) =>
+  const rerun: FileRun["rerun"] = (command, data, ...flags) =>
     run.rerun(command, data, ...(flags.includes("--faults") ? ["--json"] : flags));
   t.regex((await Array.fromAsync(checkMinimalRun({ ...run, rerun }))).join(), /^wrong cause/);
 });

@@ -4,7 +4,7 @@ import { type FileRun, runFile } from "./file-run.test-helper.ts";
 import { checkSameVerdict } from "./same-verdict-oracle.test-helper.ts";
 
 /** Draws every request as served, and leaves the cells as they are. */
-function hideUnservedRequests(page) {
+function hideUnservedRequests(page: string): string {
   return page.replace(/(?<=id="results">).*?(?=<\/script>)/s, (json) =>
     JSON.stringify(
       JSON.parse(json, (_, value) =>
@@ -27,7 +27,7 @@ for (const fault of [{ crash: ["leader", "follower"] }, { isolate: "leader" }])
     };
     const run = (await runFile(createTestCli(t), file, 1)) as FileRun;
     t.deepEqual(await Array.fromAsync(checkSameVerdict(run)), []);
-    const store = async (...args) => {
+    const store: FileRun["store"] = async (...args) => {
       const stored = await run.store(...args);
       return { ...stored, read: (name) => hideUnservedRequests(stored.read(name)) };
     };

@@ -223,9 +223,10 @@ export const jobs: Benchmark = {
     [
       runLargeScenario(effort),
       `compare leader-crash --seeds 1..${Math.max(2, scaled(12, effort))}`,
+      "run leader-crash --seeds 100",
       "site leader-zone-outage hot-partition global-table network-partition --out site",
     ]
-      .slice(0, scaled(3, effort))
+      .slice(0, scaled(4, effort))
       .map((line) => compareJobs(line, effort.repetitions)),
 };
 

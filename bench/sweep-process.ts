@@ -16,7 +16,11 @@ const scenarios = new URL("../scenarios/catalog/", import.meta.url);
 const started = process.hrtime.bigint();
 let events = 0;
 const io = { scenarios, directory: process.cwd(), now: () => new Date() };
-const runners = await openLocalWorkers(io, { sharedOptions: { changes: {}, for: "2s" } }, jobs);
+const runners = await openLocalWorkers(
+  io,
+  { sharedOptions: { changes: {}, for: "2s" } },
+  { jobs: jobs, isAutomatic: false },
+);
 await runners.runAll(units, {
   shouldStart: () => true,
   onResult(line) {

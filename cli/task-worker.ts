@@ -15,6 +15,8 @@ const factories: Readonly<Record<TaskAssignment["kind"], () => Promise<RunnerFac
   claims: async () => (await import("./commands/run/claim-tasks.ts")).loadClaimRunner,
   sweep: async () => (await import("./commands/sweep/run-unit.ts")).createUnitRunner,
   bugs: async () => (await import("./commands/bugs/bug-tasks.ts")).loadBugRunner,
+  validation: async () =>
+    (await import("./commands/validate/validation-tasks.ts")).createValidationRunner,
 };
 
 export async function performAssignment(

@@ -19,6 +19,9 @@ export interface Parallelism {
   readonly isAutomatic: boolean;
 }
 
+export const jobsHelp =
+  "the number of parallel runs; default: one per core, unless the command is short";
+
 export const parseParallelism = (text: string | undefined): Parallelism => ({
   jobs: parseJobs(text),
   isAutomatic: text === undefined,

@@ -17,14 +17,19 @@ export interface ThreadPool {
 /** Half of V8's default. A larger young generation costs each thread memory and saves little time. */
 const youngGenerationMb = 24;
 
-/** Starts worker threads, which keep the main thread free. */
-export async function openPool(threads: number): Promise<ThreadPool> {
+/**
+ * Starts worker threads, which keep the main thread free.
+ *
+ * @param minThreads start at once, and the others when they get a task
+ */
+export async function openPool(threads: number, minThreads = threads): Promise<ThreadPool> {
   const { Piscina } = await import("piscina");
   const file = extname(import.meta.url) === ".ts" ? "../worker-from-sources.js" : "../worker.js";
   const pool = new Piscina<object, unknown>({
     filename: toLoadableUrl(new URL(file, import.meta.url)),
-    minThreads: threads,
+    minThreads,
     maxThreads: threads,
+    idleTimeout: Number.POSITIVE_INFINITY,
     resourceLimits: { maxYoungGenerationSizeMb: youngGenerationMb },
   });
   return {

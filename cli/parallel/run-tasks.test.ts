@@ -1,3 +1,4 @@
+import { deepStrictEqual } from "node:assert";
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
@@ -13,8 +14,9 @@ import { memoryIo } from "../memory-io.test-helper.ts";
 import { readClaimIds } from "../options/claim-ids.ts";
 import type { Io } from "../terminal/io.ts";
 import perform from "../worker.ts";
+import type { ThreadPool } from "./pool.ts";
 import { runTasks } from "./run-tasks.ts";
-import type { TaskList } from "./task-list.ts";
+import { claimTask, type TaskList } from "./task-list.ts";
 
 const fixtures = new URL("../test/fixtures/", import.meta.url);
 const catalog = new URL("../../scenarios/catalog/", import.meta.url);
@@ -43,6 +45,32 @@ test("short tasks start no thread by default", async (t) => {
   const results: number[] = [];
   for await (const each of runTasks(io, { jobs: 8, isAutomatic: true }, tasks)) results.push(each);
   t.deepEqual(results, [...Array(20).keys()]);
+});
+
+/** Counts the workers that a free main thread starts for tasks that take this long each. */
+async function countAssignments(count: number, taskMs: number): Promise<number> {
+  let [now, assignments] = [0, 0];
+  const io = memoryIo({ directory: ".", now: () => new Date(now) });
+  const assign: ThreadPool["assign"] = async (assignment) => {
+    assignments += 1;
+    for (let index = claimTask(assignment); index !== undefined; index = claimTask(assignment)) {
+      now += taskMs;
+      // Only a timer wakes the main thread during a task.
+      await setTimeout(count === 2 ? 600 : 5);
+      assignment.port.postMessage({ index, result: index });
+    }
+  };
+  const tasks = { kind: "site", input: undefined, count, run: () => -1 } as const;
+  const parallelism = { jobs: 4, isAutomatic: true };
+  const results = await Array.fromAsync(runTasks(io, parallelism, tasks, { assign } as ThreadPool));
+  deepStrictEqual(results, [...Array(count).keys()]);
+  return assignments;
+}
+
+test("a single worker gets help only if enough work remains, also during its first task [slow]", async (t) => {
+  t.is(await countAssignments(20, 100), 1);
+  t.is(await countAssignments(20, 3_000), 4);
+  t.is(await countAssignments(2, 60_000), 2);
 });
 
 test("the main thread yields a worker's result during a cooperative task of its own [slow]", async (t) => {
@@ -155,6 +183,8 @@ test("an invalid --jobs is rejected", async (t) => {
     ["compare all-well --jobs 0", /invalid --jobs "0"/],
     ["site all-well --out pages --jobs many", /invalid --jobs "many"/],
     ["run all-well --jobs 1.5", /invalid --jobs "1.5"/],
+    ["validate --jobs 0", /invalid --jobs "0"/],
+    ["bugs --jobs 0", /invalid --jobs "0"/],
   ] as const) {
     const { code, err } = await type(...command.split(" "));
     t.is(code, 254);
@@ -181,6 +211,8 @@ for (const command of [
   "site all-well goes-wrong two-cases --out out",
   "run --claims W2,F3 --seed 1 --json --out out",
   "run two-cases --seeds 1..6 --json",
+  "validate --tables cassandra --json",
+  "bugs --bug ack-before-quorum --bug read-without-lease --no-swarm --no-explore --json",
   "run all-well --seeds 1..3 --workload preset:ycsb-a --scale 0.01 --json",
   "run all-well --system mongodb:majority+local --set readPreference=secondary --seeds 1..3 --workload preset:ycsb-a --scale 0.01 --json",
 ]) {

@@ -4,7 +4,7 @@
  */
 
 import { setImmediate } from "node:timers/promises";
-import { MessageChannel } from "node:worker_threads";
+import { MessageChannel, type MessagePort } from "node:worker_threads";
 import type { Parallelism } from "../options/jobs.ts";
 import { untilInterrupted } from "../process/interruption.ts";
 import type { Io } from "../terminal/io.ts";
@@ -42,6 +42,9 @@ export async function* runTasks<Result>(
   }
 }
 
+/** How often the main thread asks whether a single worker needs help. */
+const reviewIntervalMs = 250;
+
 /** Returns a finished task's result or throws its error. */
 type Outcome<Result> = () => Result | Promise<Result>;
 
@@ -52,18 +55,21 @@ class TaskScheduler<Result> {
   private readonly startTime: number;
   private queue: TaskQueue;
   private readonly outcomes = new Map<number, Outcome<Result>>();
-  private readonly pool: ThreadPool | undefined;
+  private readonly ownsPool: boolean;
+  private pool: ThreadPool | undefined;
+  /** One for each worker. */
+  private readonly ports: MessagePort[] = [];
   private readonly keepsMainThreadFree: boolean;
   /** The number of tasks that have started or may still start. */
   private limit: number;
   private finished = 0;
   private isMainThreadBusy = false;
-  private stopWorkers: (() => Promise<void>) | undefined;
   private workerFailure: { readonly error: unknown } | undefined;
   private wake = (): void => {};
 
   constructor(io: TaskIo, parallelism: Parallelism, tasks: TaskList<Result>, pool?: ThreadPool) {
     this.pool = pool;
+    this.ownsPool = pool === undefined;
     this.keepsMainThreadFree =
       pool !== undefined ||
       Boolean(tasks.interruption && io.receivesSignals && !tasks.isCooperative);
@@ -90,7 +96,7 @@ class TaskScheduler<Result> {
       if (this.workerFailure !== undefined) throw this.workerFailure.error;
       await this.workOrWait();
       // Lets the workers' reports arrive.
-      if (this.stopWorkers !== undefined) await setImmediate();
+      if (this.ports.length > 0) await setImmediate();
     }
     const index = isUnordered ? this.outcomes.keys().next().value! : position;
     const outcome = this.outcomes.get(index);
@@ -101,7 +107,7 @@ class TaskScheduler<Result> {
   private workOrWait(): Promise<void> {
     const canWork = !this.keepsMainThreadFree && !this.isMainThreadBusy;
     const index = canWork ? claimTask(this.queue) : undefined;
-    if (index === undefined) return this.waitForOutcome();
+    if (index === undefined) return this.waitForWorkers();
     if (!this.tasks.isCooperative) return this.perform(index);
     this.isMainThreadBusy = true;
     void this.perform(index).then(() => {
@@ -109,6 +115,15 @@ class TaskScheduler<Result> {
       this.wake();
     });
     return this.waitForOutcome();
+  }
+
+  /** A worker reports no progress, so its task counts as half done. */
+  private async waitForWorkers(): Promise<void> {
+    if (!this.keepsMainThreadFree || this.ports.length > 1) return this.waitForOutcome();
+    const timer = setTimeout(() => this.wake(), reviewIntervalMs);
+    await this.waitForOutcome();
+    clearTimeout(timer);
+    await this.startWorkersIfUseful(this.finished + 0.5);
   }
 
   private closeQueue(): void {
@@ -127,7 +142,8 @@ class TaskScheduler<Result> {
     ) {
       await this.waitForOutcome();
     }
-    await this.stopWorkers?.();
+    for (const port of this.ports) port.close();
+    if (this.ownsPool) await this.pool?.destroy();
   }
 
   /** Resolves when the task has finished or has released the thread. */
@@ -142,21 +158,18 @@ class TaskScheduler<Result> {
   }
 
   private async startWorkersIfUseful(done: number): Promise<void> {
-    if (this.stopWorkers !== undefined) return;
-    const { count, estimates, startsInOrder, kind, input, run } = this.tasks;
-    const spentMs = this.readTime() - this.startTime;
-    const threads = this.keepsMainThreadFree
-      ? Math.min(this.parallelism.jobs, count)
-      : countWorkers(this.parallelism, { count, estimates, done, spentMs });
+    const threads = this.countNewWorkers(done);
     if (threads <= 0) return;
-    const { openPool } = await import("./pool.ts");
-    const pool = this.pool ?? (await openPool(threads));
     const channels = Array.from({ length: threads }, () => new MessageChannel());
-    this.stopWorkers = async () => {
-      for (const { port1 } of channels) port1.close();
-      if (pool !== this.pool) await pool.destroy();
-    };
-    if (estimates && !startsInOrder) {
+    const isFirst = this.ports.length === 0;
+    this.ports.push(...channels.map(({ port1 }) => port1));
+    const { estimates, startsInOrder, kind, input, run } = this.tasks;
+    const { openPool } = await import("./pool.ts");
+    this.pool ??= await openPool(
+      this.keepsMainThreadFree ? this.parallelism.jobs : threads,
+      threads,
+    );
+    if (isFirst && estimates && !startsInOrder) {
       const order = orderLongestFirst(estimates, Number(this.queue.next[0]));
       this.queue = { ...this.queue, order };
     }
@@ -166,11 +179,21 @@ class TaskScheduler<Result> {
         this.record(index, () => result ?? run(index)),
       );
       const assignment = { kind, input, scenarios: scenarios.href, directory, port };
-      pool.assign({ ...assignment, ...this.queue }).catch((error) => {
+      this.pool.assign({ ...assignment, ...this.queue }).catch((error) => {
         this.workerFailure ??= { error };
         this.wake();
       });
     }
+  }
+
+  /** If the main thread stays free, one worker takes its place. The others start together. */
+  private countNewWorkers(done: number): number {
+    const substitutes = Number(this.keepsMainThreadFree);
+    if (this.ports.length > substitutes) return 0;
+    const { count, estimates } = this.tasks;
+    const spentMs = this.readTime() - this.startTime;
+    const others = countWorkers(this.parallelism, { count, estimates, done, spentMs });
+    return substitutes + Math.max(0, others) - this.ports.length;
   }
 
   private record(index: number, outcome: Outcome<Result>): void {

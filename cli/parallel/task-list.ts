@@ -15,7 +15,16 @@ export interface TaskList<Result> {
   readonly count: number;
   readonly run: TaskRunner<Result>;
   /** Selects the function that builds the same runner on a worker thread (`task-worker.ts`). */
-  readonly kind: "cases" | "scenarios" | "columns" | "seeds" | "site" | "claims" | "sweep" | "bugs";
+  readonly kind:
+    | "cases"
+    | "scenarios"
+    | "columns"
+    | "seeds"
+    | "site"
+    | "claims"
+    | "sweep"
+    | "bugs"
+    | "validation";
   /** The argument of that function. It must be plain data. */
   readonly input: unknown;
   /** The estimated CPU time of each task, in ms. Without it, all tasks are assumed to be equal. */

@@ -2,7 +2,7 @@ import test from "ava";
 import { exactEstimate } from "./estimates.ts";
 import { checkRow } from "./row.ts";
 import { expandRows, validationTables } from "./tables.ts";
-import { validate } from "./validate.ts";
+import { checkRows, groupMeasurements, measureGroup } from "./validate.ts";
 
 /**
  * `quorate validate` takes a minute with all samples. With a fifth of them, the error is √5 times
@@ -16,7 +16,12 @@ for (const table of validationTables) {
       ...row,
       samples: Math.ceil(row.samples / sampleDivisor),
     }));
-    const judged = validate({ seed: 1, rows });
+    const groups = groupMeasurements(rows);
+    const judged = checkRows(
+      rows,
+      groups,
+      groups.map((group) => measureGroup(group, 1)),
+    );
     t.true(judged.length > 0);
     const far = judged.filter(({ row, expected, measured, verdict }) => {
       if (expected === undefined || measured === undefined) return true;

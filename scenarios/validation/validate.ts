@@ -21,34 +21,40 @@ interface ResolvedMeasurement {
   readonly config: Readonly<Record<string, unknown>>;
 }
 
-/**
- * Returns every row with its measured value, in order. Measurements that need the same run share
- * it.
- *
- * @throws RangeError with a user-facing message if the settings are inconsistent
- */
-export function validate(
-  { seed, rows }: ValidationOptions,
-  onProgress: (row: Row) => void = () => {},
-): readonly CheckedRow[] {
-  const runs = new Map<string, ResolvedMeasurement[]>();
-  for (const row of rows) {
-    for (const measurement of listMeasurements(row)) {
+/** The measurements that share one run of their model. */
+export type MeasurementGroup = readonly ResolvedMeasurement[];
+
+/** One for each measurement of a group. It is undefined if the run had no data for it. */
+export type Estimates = readonly (Estimate | undefined)[];
+
+/** @throws RangeError with a user-facing message if the settings are inconsistent */
+export function groupMeasurements(rows: readonly Row[]): readonly MeasurementGroup[] {
+  const measurements = rows.flatMap((row) =>
+    listMeasurements(row).map((measurement) => {
       const model = validationModels[measurement.model]!;
-      const config = resolveModelConfig(model, measurement.with);
-      const key = runKey(measurement, model);
-      runs.set(key, [...(runs.get(key) ?? []), { row, measurement, model, config }]);
-    }
-  }
-  const estimates = new Map<Measurement, Estimate | undefined>();
-  for (const group of runs.values()) {
-    const { row, measurement: first, model, config } = group[0]!;
-    onProgress(row);
-    const run: unknown = model.run(config, { samples: first.samples, seed });
-    for (const { measurement, config: ownConfig } of group) {
-      estimates.set(measurement, model.measures[measurement.measure]!.of(run, ownConfig));
-    }
-  }
+      return { row, measurement, model, config: resolveModelConfig(model, measurement.with) };
+    }),
+  );
+  return [...Map.groupBy(measurements, (each) => runKey(each.measurement, each.model)).values()];
+}
+
+export function measureGroup(group: MeasurementGroup, seed: number): Estimates {
+  const { measurement: first, model, config } = group[0]!;
+  const run: unknown = model.run(config, { samples: first.samples, seed });
+  return group.map((each) => model.measures[each.measurement.measure]!.of(run, each.config));
+}
+
+/** Returns every row with its measured value, in order. */
+export function checkRows(
+  rows: readonly Row[],
+  groups: readonly MeasurementGroup[],
+  results: readonly Estimates[],
+): readonly CheckedRow[] {
+  const estimates = new Map(
+    groups.flatMap((group, index) =>
+      group.map(({ measurement }, at) => [measurement, results[index]![at]] as const),
+    ),
+  );
   return rows.map((row): CheckedRow => {
     const { published, model, measure } = row;
     const expected =

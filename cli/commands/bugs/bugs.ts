@@ -4,6 +4,7 @@ import { toPublicBugReport } from "../../../scenarios/engine/bug-search/public-r
 import { runReproduction } from "../../../scenarios/engine/bug-search/run-reproduction.ts";
 import { tool, version } from "../../../scenarios/engine/runner/version.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
+import { jobsHelp, type Parallelism, parseParallelism } from "../../options/jobs.ts";
 import { collect } from "../../options/settings.ts";
 import { runTasks } from "../../parallel/run-tasks.ts";
 import { type ExitCode, exitCode } from "../../process/exit-code.ts";
@@ -32,6 +33,7 @@ interface Flags extends OutputFlags {
   readonly system?: string;
   readonly bug?: readonly string[];
   readonly seeds?: string;
+  readonly jobs?: string;
   /** Restricts the search to replication protocol bugs. */
   readonly main?: true;
   /** Set to false by `--no-swarm`, `--no-explore` and `--no-shrink`, respectively. */
@@ -61,6 +63,7 @@ export const bugsCommand: CommandFactory = (io, done) =>
     .option("--no-swarm", "use only the reproduction scenarios; skip the search with random faults")
     .option("--no-explore", "skip the exhaustive search of event orderings")
     .option("--no-shrink", "do not shrink failures to the smallest failing run")
+    .option("--jobs <n>", jobsHelp)
     .option("--json", "print only one JSON document on standard output")
     .option("--quiet", "print only the verdict")
     .option("--no-color", "disable colors, like the NO_COLOR environment variable")
@@ -83,9 +86,10 @@ async function showBugs(io: Io, flags: Flags): Promise<ExitCode> {
   const bugs = flags.main ? selected.filter(isProtocolBug) : selected;
   if (bugs.length === 0) throw new UsageError(describeEmptySelection(flags, selected));
   const maxSeeds = flags.seeds === undefined ? defaultMaxSeeds : parseSeeds(flags.seeds);
+  const parallelism = parseParallelism(flags.jobs);
   const canaries = await runCanaries(bugs);
   const canSearch = canaries.every(({ caught }) => caught);
-  const reports = canSearch ? await searchForBugs(io, bugs, maxSeeds, flags) : [];
+  const reports = canSearch ? await searchForBugs(io, bugs, maxSeeds, parallelism, flags) : [];
   const isInterrupted = canSearch && reports.length < bugs.length;
   const result = computeBugsVerdict(canaries, reports);
   const verdict = isInterrupted && result === "holds" ? "unknown" : result;
@@ -151,6 +155,7 @@ async function searchForBugs(
   io: Io,
   bugs: readonly ListedBug[],
   maxSeeds: number,
+  parallelism: Parallelism,
   { swarm, explore, shrink, quiet, json }: Flags,
 ): Promise<readonly SearchedBug[]> {
   const searchLimits = {
@@ -164,7 +169,7 @@ async function searchForBugs(
   const interruption = watchInterruption(io);
   const tasks = { kind: "bugs", count: bugs.length, input, run, interruption } as const;
   const reports: SearchedBug[] = [];
-  for await (const report of runTasks(io, { jobs: 1, isAutomatic: false }, tasks)) {
+  for await (const report of runTasks(io, parallelism, tasks)) {
     const listed = bugs[reports.length]!;
     reports.push({ ...report, bug: listed.name, listed });
     const [falseAlarm] = report.falseAlarms;

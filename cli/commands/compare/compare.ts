@@ -1,6 +1,7 @@
 import { type Command, Option } from "commander";
 import { probePlacements } from "../../../scenarios/engine/placement.ts";
 import { readScenarioIndex } from "../../catalog/scenario-index.ts";
+import { jobsHelp } from "../../options/jobs.ts";
 import { reportOption } from "../../options/report-flag.ts";
 import { type SdkFlag, sdkOption, sdkSetting } from "../../options/sdk-flag.ts";
 import { seedHelp } from "../../options/seed.ts";
@@ -72,10 +73,7 @@ const withCompareOptions = (command: Command): Command =>
         "show each consistency level's trade-offs during a network partition and in normal operation",
       ).conflicts(["seeds", "out"]),
     )
-    .option(
-      "--jobs <n>",
-      "the number of parallel runs; default: one per core, unless the command is short",
-    )
+    .option("--jobs <n>", jobsHelp)
     .option("--json", "print only one JSON document on standard output")
     .option(
       "--out <dir>",

@@ -1,7 +1,7 @@
 import { describeSearchEvidence } from "../../../properties/outcome/evidence.ts";
 import { verdictSymbols } from "../../../reports/summary/layout.ts";
 import { countText } from "../../../sim/parts/text/number-text.ts";
-import { parseJobs } from "../../options/jobs.ts";
+import { parseParallelism } from "../../options/jobs.ts";
 import { renderLogSummary } from "../../options/workload/workload-lines.ts";
 import { type ExitCode, exitCode } from "../../process/exit-code.ts";
 import type { SeedRange } from "../../run-store/replay-command.ts";
@@ -42,7 +42,7 @@ export async function runCampaign(
   const sweep: SweepRequest = {
     plan: await addVariants(io, { scenarios, seeds, manner: sharedOptions }, flags),
     requested,
-    jobs: usesThreads ? parseJobs(flags.jobs ?? "1") : 1,
+    parallelism: parseParallelism(usesThreads ? flags.jobs : "1"),
     redis: undefined,
     budget: undefined,
     inputs: { isCampaign: true, ...(input && { workload: input.workload }) },

@@ -183,7 +183,7 @@ export const canCopyWorkload = ({ input }: RunRequest): boolean =>
   input?.log?.scratch === undefined;
 
 export function warnAboutUnusedJobs(io: Io, { flags }: RunRequest): void {
-  if (parseJobs(flags.jobs ?? "1") === 1) return;
+  if (flags.jobs === undefined || parseJobs(flags.jobs) === 1) return;
   io.err.write(
     "quorate: warning: --jobs has no effect, because this workload is too long to copy between threads\n",
   );

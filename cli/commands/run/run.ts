@@ -4,6 +4,7 @@ import { loadAllScenarios } from "../../catalog/catalog-files.ts";
 import { withSystemSuffix } from "../../catalog/system-suffix.ts";
 import { isCodeFile } from "../../catalog/user-scenario/path.ts";
 import { maxCostOption, maxThrottledOption } from "../../options/capacity-targets.ts";
+import { jobsHelp } from "../../options/jobs.ts";
 import { rejectUnknownMetrics } from "../../options/metric-names.ts";
 import { getLoadOptions } from "../../options/parameter-flag.ts";
 import { reportOption } from "../../options/report-flag.ts";
@@ -153,10 +154,7 @@ const withAdvancedOptions = (command: Command): Command =>
     )
     .option("--check", "run every event twice, to find handlers with hidden state; slow")
     .option("--check-determinism", "run twice and compare every event")
-    .option(
-      "--jobs <n>",
-      "how many cases or seeds to run at once; default: one per core if the run is long, 1 for --seeds",
-    )
+    .option("--jobs <n>", jobsHelp)
     .option("--max-events <n>", "stop after this many events, with the verdict unknown")
     .addOption(
       new Option(
@@ -227,12 +225,7 @@ async function runNamed(
   const shrunk = await readShrunkRequests(io, names, flags, command);
   const scenarioNames = names.filter((name) => !shrunk.has(name));
   if (await isFaultMatrix(io, scenarioNames, flags))
-    return (await import("../sweep/fault-matrix.ts")).runMatrix(
-      io,
-      names,
-      { jobs: "1", ...flags },
-      command,
-    );
+    return (await import("../sweep/fault-matrix.ts")).runMatrix(io, names, flags, command);
   const options = getLoadOptions(flags);
   const { baseline, ...otherFlags } = flags;
   const requests: RunRequest[] = [];

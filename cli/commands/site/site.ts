@@ -5,7 +5,7 @@ import type { Site, SiteBug } from "../../../reports/site/site-model.ts";
 import { topics } from "../../../scenarios/engine/topics.ts";
 import type { ListedScenario } from "../../catalog/listed-scenario.ts";
 import { readScenarioIndex } from "../../catalog/scenario-index.ts";
-import { type Parallelism, parseParallelism } from "../../options/jobs.ts";
+import { jobsHelp, type Parallelism, parseParallelism } from "../../options/jobs.ts";
 import { parseSeed } from "../../options/seed.ts";
 import { runTasks } from "../../parallel/run-tasks.ts";
 import { exitCode } from "../../process/exit-code.ts";
@@ -52,10 +52,7 @@ export const siteCommand: CommandFactory = (io, done) =>
     .requiredOption("--out <dir>", "the output folder; an earlier site in it is replaced")
     .option("--seed <n>", "the seed for all scenarios", "1")
     .option("--compare", "compare databases in every scenario that supports it; takes longer")
-    .option(
-      "--jobs <n>",
-      "the number of parallel runs; default: one per core, unless the command is short",
-    )
+    .option("--jobs <n>", jobsHelp)
     .addHelpText(
       "after",
       formatExamples({

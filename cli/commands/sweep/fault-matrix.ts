@@ -9,6 +9,7 @@ import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { readCatalogText } from "../../catalog/catalog-files.ts";
 import type { SystemFlag } from "../../catalog/system-suffix.ts";
+import { parseParallelism } from "../../options/jobs.ts";
 import { getLoadOptions } from "../../options/parameter-flag.ts";
 import { readVaryFlags, type VaryFlags } from "../../options/vary.ts";
 import type { ExitCode } from "../../process/exit-code.ts";
@@ -90,6 +91,7 @@ export async function runMatrix(
   const question = isOwnQuestion ? scenario.question : undefined;
   const request = {
     ...base,
+    parallelism: parseParallelism(flags.jobs),
     plan: { ...base.plan, matrix: { ...matrix, ...(question && { question }) } },
     inputs: { tables: content.tables },
   };

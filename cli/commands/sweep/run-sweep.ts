@@ -46,11 +46,11 @@ export async function runSweep(
   request: SweepRequest,
   formatter = createSweepFormatter(io, request),
 ): Promise<Summary> {
-  const { plan, jobs, redis } = request;
+  const { plan, parallelism, redis } = request;
   const inputs = { sharedOptions: plan.manner, ...request.inputs };
   // Connect first, so that nothing is written if the Redis server is unreachable.
   const workers = await (redis === undefined
-    ? openLocalWorkers(io, inputs, jobs, request.hasShortRuns)
+    ? openLocalWorkers(io, inputs, parallelism, request.hasShortRuns)
     : openRedisWorkers(io, redis, plan));
   try {
     const folder = await openFolderIfWanted(io, request);
@@ -82,7 +82,7 @@ async function sweepInto(
   workers: SweepWorkers,
   formatter: SweepFormatter,
 ): Promise<Summary> {
-  const { jobs, redis, flags, isOpenEnded = false } = request;
+  const { parallelism, redis, flags, isOpenEnded = false } = request;
   const printsDetails = !flags.json && !flags.quiet;
   const header = printsDetails ? `${formatter.renderHeader().trimEnd()}\n` : "";
   // Only an answer stands directly below the question. A search can print failures before it.
@@ -119,7 +119,7 @@ async function sweepInto(
   const results = { head: createResultsHeader(plan, request.requested), lines };
   const timing: Timing = {
     seconds,
-    ...(redis === undefined ? { jobs } : {}),
+    ...(redis === undefined ? { jobs: parallelism.jobs } : {}),
     runs: outcome.newRunCount,
   };
   const stored =

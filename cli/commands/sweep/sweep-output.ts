@@ -80,7 +80,7 @@ export const hasBriefOutput = ({ plan, requested, flags }: SweepRequest): boolea
 
 function renderHeader(
   io: Io,
-  { plan, jobs, redis, isOpenEnded, flags, requested }: SweepRequest,
+  { plan, parallelism, redis, isOpenEnded, flags, requested }: SweepRequest,
   paint: Paint,
 ): string {
   const { scenarios, seeds, manner: sharedOptions, shard } = plan;
@@ -112,9 +112,8 @@ function renderHeader(
     ...(plan.guided ? [["search", "guided by coverage"] as const] : []),
     ...(length === undefined ? [] : [["for", length] as const]),
     ...(mainOnly ? [["cases", "without control runs"] as const] : []),
-    redis === undefined
-      ? ["jobs", `${jobs}`]
-      : ["workers", `connected to ${formatRedisAddress(redis)}`],
+    ...(redis ? [["workers", `connected to ${formatRedisAddress(redis)}`] as const] : []),
+    ...(redis || parallelism.isAutomatic ? [] : [["jobs", `${parallelism.jobs}`] as const]),
   ];
   return `${paint.bold(formatVersion(readVersion()))}\n${renderFields(lines, getOutputWidth(io.out))}\n`;
 }

@@ -2,7 +2,7 @@ import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { formatDuration, parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import { isDataFile, isFile } from "../../catalog/user-scenario/path.ts";
 import { type FaultFlags, readFaultFlags } from "../../options/fault-flags.ts";
-import { parseJobs } from "../../options/jobs.ts";
+import { type Parallelism, parseJobs } from "../../options/jobs.ts";
 import { applyScenarioOptions, parseLength } from "../../options/scenario-options.ts";
 import { type SdkFlag, sdkSetting } from "../../options/sdk-flag.ts";
 import { parseSeedRange } from "../../options/seed.ts";
@@ -56,7 +56,7 @@ export interface SweepRequest {
   readonly plan: SweepPlan;
   /** The plan's scenarios, with the flags applied. */
   readonly requested: readonly Scenario[];
-  readonly jobs: number;
+  readonly parallelism: Parallelism;
   /** The server that distributes runs to remote workers, or undefined for a local sweep. */
   readonly redis: RedisAddress | undefined;
   /** The wall-clock time limit in ms, or undefined for no limit. */
@@ -121,7 +121,8 @@ export function readSweep(io: Io, scenarios: readonly Scenario[], flags: SweepFl
       ...(flags.shard === undefined ? {} : { shard: parseShard(flags.shard) }),
     },
     requested: configuredScenarios,
-    jobs: parseJobs(flags.jobs),
+    // A search may run in small batches, which would never seem worth another thread.
+    parallelism: { jobs: parseJobs(flags.jobs), isAutomatic: false },
     redis: flags.redis === undefined ? undefined : parseRedisUrl(flags.redis, io),
     budget:
       flags.timeBudget === undefined ? undefined : parseRealTime("--time-budget", flags.timeBudget),

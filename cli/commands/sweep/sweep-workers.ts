@@ -1,3 +1,4 @@
+import type { Parallelism } from "../../options/jobs.ts";
 import { openPool } from "../../parallel/pool.ts";
 import { runTasks, type TaskIo } from "../../parallel/run-tasks.ts";
 import type { ScenarioFile } from "../shrink/scenario-file.ts";
@@ -33,13 +34,15 @@ export interface SweepWorkers {
 export async function openLocalWorkers(
   io: TaskIo,
   inputs: SweepInputs,
-  jobs: number,
+  parallelism: Parallelism,
   hasShortRuns = false,
 ): Promise<SweepWorkers> {
+  const { jobs, isAutomatic } = parallelism;
+  const open = () => openPool(jobs, isAutomatic ? 1 : jobs);
   // A single worker only keeps the main thread free for signals, and costs as much as several runs.
   const { receivesSignals, ...withoutSignals } = io;
   const runIo: TaskIo = jobs === 1 && hasShortRuns ? withoutSignals : io;
-  let pool = jobs === 1 && !runIo.receivesSignals ? undefined : await openPool(jobs);
+  let pool = (jobs === 1 || isAutomatic) && !runIo.receivesSignals ? undefined : await open();
   const shared = { ...inputs, scenarios: io.scenarios.href, directory: io.directory };
   return {
     async runAll(orders, { shouldStart, onResult }, interruption) {
@@ -54,11 +57,10 @@ export async function openLocalWorkers(
         isUnordered: !inputs.isCampaign,
         shouldStart: (index: number) => shouldStart(orders[index]!),
       } as const;
-      for await (const line of runTasks(runIo, { jobs, isAutomatic: false }, tasks, pool))
-        onResult(line);
+      for await (const line of runTasks(runIo, parallelism, tasks, pool)) onResult(line);
     },
     async shrink(order) {
-      if (receivesSignals) pool ??= await openPool(jobs);
+      if (receivesSignals) pool ??= await open();
       return shrinkOn(pool, { ...order, ...shared });
     },
     close: async () => pool?.destroy(),

@@ -5,9 +5,10 @@ import { worstVerdict } from "../../../properties/results/verdict.ts";
 import { tool, version } from "../../../scenarios/engine/runner/version.ts";
 import { type CheckedRow, isKnownDisagreement } from "../../../scenarios/validation/row.ts";
 import { expandRows, validationTables } from "../../../scenarios/validation/tables.ts";
-import { type ValidationOptions, validate } from "../../../scenarios/validation/validate.ts";
+import type { ValidationOptions } from "../../../scenarios/validation/validate.ts";
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
+import { jobsHelp, parseParallelism } from "../../options/jobs.ts";
 import { type ExitCode, exitCode } from "../../process/exit-code.ts";
 import { UsageError } from "../../process/usage-error.ts";
 import type { Io } from "../../terminal/io.ts";
@@ -21,9 +22,11 @@ import {
 } from "../command.ts";
 import { readParameters } from "./validation-file.ts";
 import { renderValidationTable } from "./validation-table.ts";
+import { validate } from "./validation-tasks.ts";
 
 interface Flags extends OutputFlags {
   readonly tables?: string;
+  readonly jobs?: string;
 }
 
 const tableNames = validationTables.map(({ name }) => name);
@@ -36,6 +39,7 @@ export const validateCommand: CommandFactory = (io, done) =>
       'a file with your own rows, in the format of "parameters" in --json; default the built-in rows',
     )
     .addOption(tablesOption())
+    .option("--jobs <n>", jobsHelp)
     .option("--json", "print only one JSON document on standard output")
     .option("--quiet", "print only the verdict")
     .option("--no-color", "disable colors, like the NO_COLOR environment variable")
@@ -46,10 +50,10 @@ export const validateCommand: CommandFactory = (io, done) =>
         output: ["Cassandra…", "…", "verdict: holds — …"],
       }),
     )
-    .action((file: string | undefined, flags: Flags) => {
+    .action(async (file: string | undefined, flags: Flags) => {
       const parameters =
         file === undefined ? selectBuiltInRows(flags.tables) : readUserRows(io, file, flags);
-      done(validateAndPrint(io, flags, parameters));
+      done(await validateAndPrint(io, flags, parameters));
     });
 
 /**
@@ -82,9 +86,12 @@ function readUserRows(io: Io, file: string, { tables: tablesFlag }: Flags): Vali
   throw new UsageError(`--tables selects built-in rows, so it cannot be used with ${file}`);
 }
 
-function validateAndPrint(io: Io, flags: Flags, parameters: ValidationOptions): ExitCode {
-  const rows = validate(parameters, ({ table, row }) => io.showProgress?.(`${table}: ${row}`));
-  io.showProgress?.();
+async function validateAndPrint(
+  io: Io,
+  flags: Flags,
+  parameters: ValidationOptions,
+): Promise<ExitCode> {
+  const rows = await validate(io, parseParallelism(flags.jobs), parameters);
   const verdict = decideVerdict(rows);
   const sentence = describeVerdict(rows);
   const paint = createPaint(io.out, io, flags.color);

@@ -66,7 +66,7 @@ export async function openRedisWorkers(
       return dispatchBatches(exchange, ledger, createListener(io, address), interruption);
     },
     async shrink(order) {
-      local ??= await openLocalWorkers(io, inputs, 1);
+      local ??= await openLocalWorkers(io, inputs, { jobs: 1, isAutomatic: false });
       return local.shrink(order);
     },
     async close() {

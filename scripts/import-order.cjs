@@ -71,7 +71,7 @@ module.exports = {
     readme: "the pictures in the manual",
   },
   aws: {
-    files: "paths and renames that also work on Windows",
+    files: "portable paths, renames and text decoding",
     operations: "the requests, validation and responses of the DynamoDB API",
     "table-files": "reads the tables that a program starts with",
     calls: "records a program's calls, and injects faults into them",
@@ -87,7 +87,7 @@ module.exports = {
   cli: {
     terminal: "input and output, tables and progress",
     process: "exit codes, errors, signals and the version",
-    files: "reads text in any encoding, and writes files atomically",
+    files: "reads text, and writes files atomically",
     tables: "opens a user's table definition, and masks its secrets",
     catalog: "finds a scenario by name, or loads the user's file",
     "run-store": "the files of a stored run",

@@ -2,7 +2,8 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
-import { InputError, isObject } from "../../scenarios/inputs/parsing.ts";
+import { InputError, isObject, rethrowIfMisencoded } from "../../scenarios/inputs/parsing.ts";
+import { decodeText } from "../files/text-decoding.ts";
 import { type ParseTableOptions, parseTables } from "./table-definition.ts";
 
 /**
@@ -24,7 +25,7 @@ export function loadTables(sources: readonly TableSource[]): readonly object[] {
       throw new RangeError(`tables[${index}] is ${String(source)}: expected ${sourceForms}`);
     }
     try {
-      return parseTableFile(source, ".", readUtf8, parseTables).map(({ request }) => request);
+      return parseTableFile(source, ".", readTableFile, parseTables).map(({ request }) => request);
     } catch (error) {
       throw error instanceof InputError ? new RangeError(error.message) : error;
     }
@@ -33,11 +34,13 @@ export function loadTables(sources: readonly TableSource[]): readonly object[] {
 
 const sourceForms = "CreateTable inputs or paths of template files";
 
-function readUtf8(path: string): string {
+function readTableFile(path: string): string {
   try {
-    return new TextDecoder().decode(readFileSync(path)).replace(/\r\n?/g, "\n");
+    return [...decodeText([readFileSync(path)])].join("").replace(/\r\n?/g, "\n");
   } catch (error) {
-    throw new InputError(`cannot read the table file ${path}: ${(error as Error).message}`);
+    throw new InputError(`cannot read the table file ${path}: ${(error as Error).message}`, {
+      cause: error,
+    });
   }
 }
 
@@ -63,7 +66,8 @@ export function parseTableFile<Parsed>(
   const readLocalModule = (path: string) => {
     try {
       return readDirectory(path, isSourceFile);
-    } catch {
+    } catch (error) {
+      rethrowIfMisencoded(error);
       return undefined; // The module is reported like a remote one.
     }
   };

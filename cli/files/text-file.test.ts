@@ -3,7 +3,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import test from "ava";
-import iconv from "iconv-lite";
 import { readText, readTextChunks } from "./text-file.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-text-"));
@@ -19,63 +18,60 @@ const fileOf = (content: Uint8Array | string): string => {
 
 const text = "time,key\n1,Müller\n2,שלום\n3,日本\n";
 
-/** Returns the decoded text and any remarks about it. */
-const read = (content: Uint8Array | string) => {
-  const remarks: string[] = [];
-  const found = readText(fileOf(content), { onRemark: (sentence) => remarks.push(sentence) });
-  return { text: found, remarks };
-};
+const read = (content: Uint8Array | string): string => readText(fileOf(content));
 
-for (const encoding of ["utf-8", "utf-16le", "utf-16be", "utf-32le"]) {
-  test(`${encoding} is read with a byte order mark`, (t) => {
-    t.deepEqual(read(iconv.encode(text, encoding, { addBOM: true })), { text, remarks: [] });
-  });
-}
+const utf16 = (content: string) => Buffer.from(content, "utf16le");
+const utf32 = (content: string) =>
+  Buffer.from(Uint32Array.from(content, (character) => character.codePointAt(0)!).buffer);
 
-for (const encoding of ["utf-8", "utf-16le", "utf-16be"]) {
-  test(`${encoding} is read without a byte order mark`, (t) => {
-    t.deepEqual(read(iconv.encode(text, encoding, { addBOM: false })), { text, remarks: [] });
-  });
-}
+test("UTF-8 is read with or without a byte order mark, and UTF-16LE with one", (t) => {
+  for (const content of [text, `\uFEFF${text}`, utf16(`\uFEFF${text}`)]) t.is(read(content), text);
+});
 
 test("a character can span two chunks of a file", (t) => {
   for (const before of [65_533, 65_534, 65_535]) {
     const long = `${"a".repeat(before)}日本\n`;
-    t.is(read(long).text, long);
+    t.is(read(long), long);
   }
 });
 
-test("a code page is detected and reported", (t) => {
-  const russian = "время,ключ\n1,привет как дела\n2,до свидания и спасибо за всё\n".repeat(5);
-  const found = read(iconv.encode(russian, "windows-1251"));
-  t.is(found.text, russian);
-  t.deepEqual(found.remarks, [
-    "it is not UTF-8 and was read as windows-1251; if names look wrong, save it as UTF-8",
-  ]);
+const encodingError = { message: "it is not UTF-8 text, so save it as UTF-8" };
+
+test("every other encoding is rejected", (t) => {
+  const ascii = "time,key\n1,a\n";
+  for (const [name, content] of Object.entries({
+    "a code page": Buffer.from("1,Müller\n", "latin1"),
+    "a code page that starts like a byte order mark": Buffer.from("ÿ,ab", "latin1"),
+    "a code page in the last byte": Buffer.from("1,café", "latin1"),
+    "UTF-16LE without a mark": utf16(ascii),
+    "UTF-16BE without a mark": utf16(ascii).swap16(),
+    "UTF-16BE": utf16(`\uFEFF${ascii}`).swap16(),
+    "UTF-32LE": utf32(`\uFEFF${ascii}`),
+    "UTF-32BE": utf32(`\uFEFF${ascii}`).swap32(),
+  }))
+    t.throws(() => read(content), encodingError, name);
 });
 
 test("the only non-ASCII character can appear late in the file", (t) => {
   const late = `${"1,key\n".repeat(30_000)}2,Müller\n`;
-  t.is(read(late).text, late);
-  const { text: found, remarks } = read(iconv.encode(late, "windows-1252"));
-  t.is(found, late);
-  t.is(remarks.length, 1);
+  t.is(read(late), late);
+  t.throws(() => read(Buffer.from(late, "latin1")), encodingError);
 });
 
 test("all kinds of line endings are recognized", (t) => {
-  t.is(read(text.replaceAll("\n", "\r\n")).text, text);
-  t.is(read(text.replaceAll("\n", "\r")).text, text);
+  t.is(read(text.replaceAll("\n", "\r\n")), text);
+  t.is(read(text.replaceAll("\n", "\r")), text);
 });
 
 test("gzip files with one or several members are decompressed", (t) => {
-  t.is(read(gzipSync(text)).text, text);
-  t.is(read(Buffer.concat([gzipSync(text), gzipSync(text)])).text, text + text);
-  t.is(read(gzipSync(iconv.encode(text, "utf-16le", { addBOM: true }))).text, text);
+  t.is(read(gzipSync(text)), text);
+  t.is(read(Buffer.concat([gzipSync(text), gzipSync(text)])), text + text);
+  t.is(read(gzipSync(utf16(`\uFEFF${text}`))), text);
   // The first of the two members ends exactly at a chunk boundary.
   const stored = gzipSync("a".repeat(65_536 - 23), { level: 0 });
   const padded = Buffer.concat([stored, gzipSync(text)]);
   t.is(stored.length, 65_536);
-  t.true(read(padded).text.endsWith(text));
+  t.true(read(padded).endsWith(text));
 });
 
 test("a binary file is rejected with its type", (t) => {

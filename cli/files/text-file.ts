@@ -1,13 +1,11 @@
-/** Reads a user's text file, accepting gzip, the common encodings and any line endings. */
+/** Reads a user's text file, accepting gzip, UTF-8, PowerShell's UTF-16 and any line endings. */
 
 import { closeSync, openSync, readSync } from "node:fs";
+import { decodeText } from "../../aws/files/text-decoding.ts";
 import { decompress } from "./decompression.ts";
-import { decodeText } from "./text-decoding.ts";
 
 export interface TextFileOptions {
   readonly onBytes?: (bytes: Uint8Array) => void;
-  /** Receives any assumption, such as a guessed code page, phrased to follow "FILE: ". */
-  readonly onRemark?: (sentence: string) => void;
 }
 
 /**
@@ -17,8 +15,8 @@ export interface TextFileOptions {
  * "cannot read FILE: "
  */
 export function readTextChunks(path: string, options: TextFileOptions = {}): Generator<string> {
-  const { onBytes = () => {}, onRemark = () => {} } = options;
-  return decodeText(readDecompressed(path, onBytes), onRemark);
+  const { onBytes = () => {} } = options;
+  return decodeText(readDecompressed(path, onBytes));
 }
 
 const readDecompressed = (path: string, onBytes: (bytes: Uint8Array) => void) =>
@@ -43,14 +41,14 @@ interface ReadModeDetectors {
 export function readInDetectedMode(
   path: string,
   { isBinary = () => false, shouldReadInChunks }: ReadModeDetectors,
-  { onBytes = () => {}, onRemark = () => {} }: TextFileOptions = {},
+  { onBytes = () => {} }: TextFileOptions = {},
   watchText = (text: Generator<string>) => text,
 ): string | Uint8Array | Iterable<string> {
   const chunks = readDecompressed(path, onBytes);
   const first = chunks.next();
   if (first.done) return "";
   if (isBinary(first.value)) return Buffer.concat([first.value, ...chunks]);
-  const text = watchText(decodeText(prepend(first.value, chunks), onRemark));
+  const text = watchText(decodeText(prepend(first.value, chunks)));
   let beginning = "";
   for (let next = text.next(); !next.done; next = text.next()) {
     beginning += next.value;

@@ -233,16 +233,14 @@ function readContent(
   onBytes: (bytes: Uint8Array) => void,
   watchText: (text: Generator<string>) => Generator<string>,
 ): RecordedLog | Metrics {
-  const remarks: string[] = [];
   const text = readInDetectedMode(
     resolve(io.directory, from),
     { shouldReadInChunks: (beginning) => !looksLikeMetrics(beginning) },
-    { onBytes, onRemark: (sentence) => remarks.push(sentence) },
+    { onBytes },
     watchText,
   );
   if (typeof text === "string" && text !== "") {
-    const metrics = readMetrics(text, table ?? (scenario && listTableNames(scenario)));
-    return { ...metrics, remarks: [...remarks, ...(metrics.remarks ?? [])] };
+    return readMetrics(text, table ?? (scenario && listTableNames(scenario)));
   }
   const { itemBytes: _, ...otherFlags } = flags;
   rejectWorkloadFlags(otherFlags, `${from} defines its own requests`);
@@ -263,7 +261,7 @@ function readContent(
   try {
     const log = readLogText(pieces, { scratch: scratchFile(heldByReader), table, itemBytes });
     if (log.times.length === 0) rejectWrongFileKind();
-    remarks.push(...(log.remarks ?? []));
+    const remarks = [...(log.remarks ?? [])];
     if (!log.columns?.some(({ column }) => column === "bytes" || column === "valueBytes")) {
       remarks.push(describeAssumedSize(itemBytes, givenBytes !== undefined));
     } else if (givenBytes !== undefined && !log.bytes.some((bytes) => bytes === givenBytes)) {

@@ -160,6 +160,7 @@ function readTableFile(directory: string, from: string): string {
   } catch (error) {
     throw new UsageError(
       `cannot read the table file ${from || '""'}: ${describeSystemError(error)}; expected ${expected}`,
+      { cause: error },
     );
   }
 }

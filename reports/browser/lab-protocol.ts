@@ -86,7 +86,7 @@ export interface LabView {
 
 /** A browser runs a scenario within these limits in seconds, and without exhausting its memory. */
 export const labLimits = {
-  /** A scenario file of the maximum length needs this much in UTF-32. */
+  /** A scenario file of the maximum length fits, whatever its characters are. */
   fileBytes: 1_048_576,
   linkCharacters: 16_000,
   requests: 100_000,

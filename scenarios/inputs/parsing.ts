@@ -13,6 +13,18 @@ export class InputError extends Error {
   }
 }
 
+/** The message follows "cannot read FILE: ". */
+export class EncodingError extends RangeError {
+  constructor() {
+    super("it is not UTF-8 text, so save it as UTF-8");
+  }
+}
+
+/** An optional file may be missing, but skipping one that has another encoding would hide its content. */
+export function rethrowIfMisencoded(error: unknown): void {
+  if ((error as Error).cause instanceof EncodingError) throw error;
+}
+
 export type JsonObject = Readonly<Record<string, unknown>>;
 
 /** Returns undefined if the text is not valid JSON, or is nested too deeply. */

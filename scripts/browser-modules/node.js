@@ -7,19 +7,6 @@ import { Inflate } from "pako";
 
 export { Buffer };
 
-/** @param {Uint8Array} bytes */
-export const isAscii = (bytes) => bytes.every((byte) => byte < 0x80);
-
-/** @param {Uint8Array} bytes */
-export function isUtf8(bytes) {
-  try {
-    new TextDecoder("utf-8", { fatal: true }).decode(bytes);
-    return true;
-  } catch {
-    return false;
-  }
-}
-
 /** @param {string} algorithm */
 export function createHash(algorithm) {
   if (algorithm !== "sha256") throw new Error(`${algorithm} is not available in the playground`);
@@ -32,8 +19,6 @@ export function createHash(algorithm) {
 
 /** @type {Record<string, () => unknown>} */
 const libraries = {
-  chardet: () => require("chardet"),
-  "iconv-lite": () => require("iconv-lite"),
   pako: () => ({ Inflate }),
   yaml: () => require("yaml"),
 };

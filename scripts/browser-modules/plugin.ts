@@ -12,8 +12,6 @@ const replacements: readonly (readonly [imported: RegExp, file: string])[] = [
   [/\/hcl-parser\.ts$/, "hcl-parser.js"],
   [/\/scratch-file\.ts$/, "scratch-file.js"],
   [/\/check-mode\/checked\.ts$/, "checked.js"],
-  // Without its tables, the multibyte codec is unused, and chardet never detects UTF-7.
-  [/^\.\/(?:dbcs-codec|dbcs-data|eucjp|iso2022jp|sbcs-data-generated|utf7)\.js$/, "encodings.js"],
 ];
 
 const plugin: Plugin = {

@@ -1,6 +1,5 @@
 /** Loads scenarios from YAML and JSON files, as in `quorate run mine.yaml`. */
 
-import { existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { isPath, selectPaths } from "../../../scenarios/engine/overrides/variants.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
@@ -14,7 +13,7 @@ import {
   parseScenarioFile,
 } from "../../../scenarios/scenario-file/scenario-file.ts";
 import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
-import { readText } from "../../files/text-file.ts";
+import { tryReadText } from "../../files/folders.ts";
 import { rejectAsUsage, UsageError } from "../../process/usage-error.ts";
 import type { FileTable, UserTable } from "../../tables/stored-table.ts";
 import type { Io } from "../../terminal/io.ts";
@@ -71,9 +70,8 @@ export async function loadDataFile(
     fileTables,
     readTable: ownReader,
   } = given;
-  const textNotes: string[] = [];
   const location = resolve(directory, path);
-  const text = remoteText ?? readScenarioText(location, path, textNotes);
+  const text = remoteText ?? readScenarioText(location, path);
   // Only the reader knows which names are controls.
   const edits = /\bcontrols\b/.test(text) ? changes : selectPaths(changes);
   const parameterized = fileTables?.filter(({ scenario }) => scenario === path) ?? [];
@@ -103,12 +101,10 @@ export async function loadDataFile(
   }
   const { scenario } = file;
   const unused = file.keys.filter((each) => isPath(each) && usedKeys?.includes(each) === false);
-  if (unused.length > 0)
-    textNotes.push(`${path}: this command does not use ${joinWithAnd(unused)}`);
-  if (scenario.file?.failureRates && !usesFailureRates)
-    textNotes.push(`${path}: only --faults each and --faults pairs use failureRates`);
   const onNote = (note: string) => err?.write(`quorate: note: ${printable(note)}\n`);
-  for (const note of textNotes) onNote(note);
+  if (unused.length > 0) onNote(`${path}: this command does not use ${joinWithAnd(unused)}`);
+  if (scenario.file?.failureRates && !usesFailureRates)
+    onNote(`${path}: only --faults each and --faults pairs use failureRates`);
   const notes = systems ? await selectNotes(file, systems) : file.notes;
   return finishScenario({ ...file, notes }, text, { ...file.options, onNote });
 }
@@ -145,9 +141,7 @@ async function selectNotes({ scenario, notes }: LoadedFile, systems: readonly st
 
 const isCurrent = ({ texts }: LoadedFile, location: string, text: string): boolean =>
   texts.get(location) === text &&
-  [...texts].every(
-    ([path, old]) => path === location || (existsSync(path) && readText(path) === old),
-  );
+  [...texts].every(([path, old]) => path === location || tryReadText(path) === old);
 
 /** The parsers of table files take long to load, and most scenario files need none. */
 async function createTableReader(

@@ -7,11 +7,10 @@ import { readTextChunks } from "../../files/text-file.ts";
 import { describeSystemError, UsageError } from "../../process/usage-error.ts";
 
 /** Reads no more than the parser needs to reject an oversized file. */
-export function readScenarioText(file: string, path: string, notes: string[]): string {
+export function readScenarioText(file: string, path: string): string {
   let text = "";
   try {
-    const onRemark = (remark: string) => notes.push(`${path}: ${remark}`);
-    for (const chunk of readTextChunks(file, { onRemark })) {
+    for (const chunk of readTextChunks(file)) {
       text += chunk;
       if (text.length > limits.characters) break;
     }

@@ -189,7 +189,7 @@ async function readAdviceRequest(
 function isScenario(io: Io, path: string): boolean {
   if (!isDataFile(path)) return listScenarioFiles(io.scenarios).has(resolveScenarioAlias(path));
   try {
-    const text = readScenarioText(resolve(io.directory, path), path, []);
+    const text = readScenarioText(resolve(io.directory, path), path);
     return /^systems\s*:/m.test(text) || Object.hasOwn(tryParseJson(text) ?? {}, "systems");
   } catch (error) {
     // The reader of workload files reports its own errors.

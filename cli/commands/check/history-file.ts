@@ -47,15 +47,12 @@ export const readAnyHistory = (
   io: Io,
   path: string,
 ): HistoryFile<string | Uint8Array | Iterable<string>> =>
-  readWithUsageErrors(io, path, () => {
-    const onRemark = (sentence: string): void =>
-      io.err.write(`${displayPath(io, path)}: ${sentence}\n`);
-    return readInDetectedMode(
-      path,
-      { isBinary: isDbcop, shouldReadInChunks: isLineDelimitedQuorateHistory },
-      { onRemark },
-    );
-  });
+  readWithUsageErrors(io, path, () =>
+    readInDetectedMode(path, {
+      isBinary: isDbcop,
+      shouldReadInChunks: isLineDelimitedQuorateHistory,
+    }),
+  );
 
 function readWithUsageErrors<Content extends string | Uint8Array | Iterable<string>>(
   io: Io,

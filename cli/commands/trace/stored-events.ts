@@ -6,7 +6,7 @@ import { isObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
 import type { TraceRecord } from "../../../sim/kernel/trace/trace.ts";
 import { splitIntoLines } from "../../../sim/parts/text/lines.ts";
 import { readTextChunks } from "../../files/text-file.ts";
-import { UsageError } from "../../process/usage-error.ts";
+import { describeSystemError, UsageError } from "../../process/usage-error.ts";
 import { isFromAnotherRun } from "../../run-store/run-folder.ts";
 import { createCaseReader } from "../../run-store/stored-cases.ts";
 import type { Io } from "../../terminal/io.ts";
@@ -21,11 +21,19 @@ export const findEventFile = (runFile: string): string | undefined =>
       (path) => basename(runFile) === "config.json" && existsSync(path) && !isFromAnotherRun(path),
     );
 
+function* readLines(file: string) {
+  try {
+    yield* splitIntoLines(readTextChunks(file));
+  } catch (error) {
+    throw new UsageError(`cannot read trace.jsonl: ${describeSystemError(error)}`);
+  }
+}
+
 export function* readStoredEvents(io: Io, file: string, caseName: string): Generator<TraceRecord> {
   if (file.endsWith(".bin"))
     return yield* selectCase(readTraces(io, file), caseName).trace.records();
   const readCase = createCaseReader(file);
-  for (const lines of splitIntoLines(readTextChunks(file))) {
+  for (const lines of readLines(file)) {
     for (const line of lines.filter((each) => each.trim() !== "")) {
       const entry = tryParseJson(line);
       if (!isObject(entry))

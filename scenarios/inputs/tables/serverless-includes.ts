@@ -1,6 +1,6 @@
 /** Reads the YAML and JSON files that a Serverless Framework service includes with `${file(…)}`. */
 
-import { InputError, tryParseJson } from "../parsing.ts";
+import { InputError, rethrowIfMisencoded, tryParseJson } from "../parsing.ts";
 import type { Yaml } from "../yaml-reader.ts";
 import type { TemplateBudget } from "./template-budget.ts";
 import { tryParseYaml } from "./yaml-template.ts";
@@ -25,7 +25,8 @@ export function createIncludeLoader(
     if (!/^(?![/\\~]|\w:).*\.(?:ya?ml|json)$/.test(path)) return undefined;
     try {
       return readIncludedFile?.(path);
-    } catch {
+    } catch (error) {
+      rethrowIfMisencoded(error);
       return undefined;
     }
   }

@@ -11,7 +11,7 @@ import { renderPlan, renderPlanContent } from "../../../../reports/plan/page.ts"
 import { markup } from "../../../../reports/text/escape.ts";
 import { AmbiguousTableError } from "../../../../scenarios/inputs/tables/find-tables.ts";
 import { countOf } from "../../../../sim/parts/text/number-text.ts";
-import { readText } from "../../../files/text-file.ts";
+import { tryReadText } from "../../../files/folders.ts";
 import { readWorkloadFile } from "../../../options/workload-input.ts";
 import { UsageError } from "../../../process/usage-error.ts";
 import { readTable } from "../../../tables/read-table.ts";
@@ -133,7 +133,10 @@ function chooseTableFile(files: readonly DroppedFile[]): DroppedFile | undefined
       `${(foreign ?? files[0]!).name} is not a Terraform source file: expected one table definition, or the .tf and .tfvars files of one module`,
     );
   }
-  return sourceFiles.find(({ name }) => /dynamodb[-_]table/.test(readText(name))) ?? sourceFiles[0];
+  return (
+    sourceFiles.find(({ name }) => /dynamodb[-_]table/.test(tryReadText(name) ?? "")) ??
+    sourceFiles[0]
+  );
 }
 
 function parseOptions(text: string): PlanFlags {

@@ -2,7 +2,6 @@ import { readFileSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import test from "ava";
-import iconv from "iconv-lite";
 import {
   findAccessibilityViolations,
   openBrowser,
@@ -44,8 +43,8 @@ const files = {
   "tables.yaml": readFileSync(new URL("../../../../docs/example/tables.yaml", import.meta.url)),
   "metrics.csv": metrics,
   "utf16.csv.gz": gzipSync(Buffer.from(`\ufeff${metrics.replaceAll("\n", "\r\n")}`, "utf16le")),
-  "log.csv": iconv.encode(log, "windows-1252"),
-  "sjis.csv": iconv.encode(log.replaceAll(`${tag} café`, "これはテストのキーです"), "shift_jis"),
+  "log.csv": log,
+  "latin1.csv": Buffer.from(log, "latin1"),
   "huge.csv": "",
 };
 
@@ -125,9 +124,15 @@ test("the plan tab gives the command line's answers and errors for dropped files
   await page.press("#plan-options", "Enter");
   await expectAnswer("--table", "tables.yaml#Reports", "--workload", "log.csv");
   t.true((await read("#hot-keys")).includes(`${tag} café`));
-  await choose("#plan-traffic", "sjis.csv");
-  await expectAnswer("--table", "tables.yaml#Reports", "--workload", "sjis.csv");
-  t.true((await read("#hot-keys")).includes("これはテストのキーです"));
+  await choose("#plan-traffic", "latin1.csv");
+  t.regex(await read("#plan-error"), /latin1\.csv: .*save it as UTF-8/);
+  await choose("#plan-traffic", "log.csv");
+  await page.fill("#plan-options", "");
+  await page.setInputFiles("#plan-table", [
+    { name: "latin1.tf", mimeType: "text/plain", buffer: Buffer.from("# café", "latin1") },
+    { name: "main.tf", mimeType: "text/plain", buffer: Buffer.from(files["main.tf"]) },
+  ]);
+  t.regex(await read("#plan-error"), /latin1\.tf: .*save it as UTF-8/);
 
   await page.fill("#plan-options", "--help");
   await page.press("#plan-options", "Enter");

@@ -10,5 +10,5 @@ export async function readDroppedScenario(file: File): Promise<string> {
       `${name} is code, which only npx quorate run can load: expected YAML or JSON`,
     );
   const bytes = new Uint8Array(await file.arrayBuffer());
-  return withFiles([{ name, bytes }], () => readScenarioText(name, name, []));
+  return withFiles([{ name, bytes }], () => readScenarioText(name, name));
 }

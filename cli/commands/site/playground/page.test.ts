@@ -349,6 +349,10 @@ test.serial("opened and dropped files read as on the command line [needs chromiu
     /big\.yaml is too large.* 256 KB/,
   );
   t.regex((await open("big.yaml", Buffer.alloc(300_000, "#")))!, /too large.* 256 KB/);
+  for (const encoding of ["latin1", "utf16le"] as const) {
+    const buffer = Buffer.from(`# Zürich\n${smallFile}`, encoding);
+    t.regex((await open("other.yaml", buffer))!, /other\.yaml: .*save it as UTF-8/);
+  }
   t.regex((await open("mine.ts", Buffer.from("export {}")))!, /mine\.ts is code/);
   t.regex((await open("<b>.json", Buffer.from("[]")))!, /^<b>\.json is a list/);
   await page.evaluate(`{

@@ -3,7 +3,7 @@
  * 1970.
  */
 
-import { daysSince1970 } from "./timestamp.ts";
+import { toUtcMidnight } from "./timestamp.ts";
 
 /** Whether the day or the month comes first in a date that ends with the year. */
 export type DateOrder = "day-first" | "month-first";
@@ -81,15 +81,15 @@ export function inferDateOrder(text: string): DateOrder | undefined {
 const fullYear = (text: string): number => Number(text) + (text.length === 2 ? 2_000 : 0);
 
 function toEpochMicros(year: number, month: number, day: number, time: string): number | string {
-  const days = daysSince1970(year, month, day);
+  const midnight = toUtcMidnight(year, month, day);
   const parts = timeOfDay.exec(time.trim());
-  if (days === undefined || parts === null) return "";
+  if (midnight === undefined || parts === null) return "";
   const [, hours, minute, seconds = "0", meridiem, sign, eastHours = 0, eastMinutes = 0] = parts;
   const second = Number(seconds.replace(",", "."));
   const hour =
     meridiem === undefined ? Number(hours) : (Number(hours) % 12) + (/p/i.test(meridiem) ? 12 : 0);
   if (hour > 23 || Number(minute) > 59 || second >= 61) return "";
   const utcOffset = (sign === "-" ? -1 : 1) * (Number(eastHours) * 60 + Number(eastMinutes));
-  const minutes = (days * 24 + hour) * 60 + Number(minute) - utcOffset;
+  const minutes = midnight / 60_000 + hour * 60 + Number(minute) - utcOffset;
   return minutes * 60_000_000 + Math.round(second * 1_000_000);
 }

@@ -47,33 +47,18 @@ function parseDateTime(text: string): number | undefined {
   if (parts === null) return undefined;
   const [year = 0, month = 0, day = 0, hour = 0, minute = 0] = parts.slice(1, 6).map(Number);
   const second = Number((parts[6] ?? "").replace(",", "."));
-  const days = daysSince1970(year, month, day);
-  if (days === undefined || hour > 23 || minute > 59 || second >= 61) return undefined;
+  const midnight = toUtcMidnight(year, month, day);
+  if (midnight === undefined || hour > 23 || minute > 59 || second >= 61) return undefined;
   const utcOffset =
     (parts[7] === "-" ? -1 : 1) * (Number(parts[8] ?? 0) * 60 + Number(parts[9] ?? 0));
-  const minutes = (days * 24 + hour) * 60 + minute - utcOffset;
+  const minutes = midnight / 60_000 + hour * 60 + minute - utcOffset;
   return minutes * 60_000_000 + Math.round(second * 1_000_000);
 }
 
-const daysBeforeMonth = [0, 31, 59, 90, 120, 151, 181, 212, 243, 273, 304, 334];
-
-/**
- * Returns the number of days from 1970-01-01 to the date, or undefined if the date does not exist.
- */
-export function daysSince1970(year: number, month: number, day: number): number | undefined {
-  const before = daysBeforeMonth[month - 1];
-  if (before === undefined) return undefined;
-  const leap = isLeap(year) ? 1 : 0;
-  const length = (daysBeforeMonth[month] ?? 365) - before + (month === 2 ? leap : 0);
-  if (day < 1 || day > length) return undefined;
-  const previousYears = year - 1;
-  const leapDays =
-    Math.floor(previousYears / 4) -
-    Math.floor(previousYears / 100) +
-    Math.floor(previousYears / 400);
-  // The number of days from 0001-01-01 to 1970-01-01.
-  const daysTo1970 = 719_162;
-  return previousYears * 365 + leapDays - daysTo1970 + before + (month > 2 ? leap : 0) + day - 1;
+/** Returns the ms from 1970 to the start of the date, or undefined if the date is invalid. */
+export function toUtcMidnight(year: number, month: number, day: number): number | undefined {
+  const time = Date.UTC(year, month - 1, day);
+  // `Date.UTC` turns February 30 into a day in March, and the year 99 into 1999.
+  const date = new Date(time);
+  return date.getUTCFullYear() === year && date.getUTCMonth() === month - 1 ? time : undefined;
 }
-
-const isLeap = (year: number): boolean => year % 4 === 0 && (year % 100 !== 0 || year % 400 === 0);

@@ -127,6 +127,7 @@ test("no code searches our own notes or error messages; add a field to the note 
     proseSearch.test(withoutComments(readFileSync(root + file, "utf8"))),
   );
   const allowed = {
+    "aws/table-files/hcl-parser.ts": "errors of synckit",
     "cli/catalog/user-scenario/user-code-error.ts": "errors of Node.js",
     "cli/commands/command.ts": "errors of commander",
     "cli/commands/sweep/redis/connect.ts": "errors of Redis",

@@ -55,7 +55,10 @@ test("an unknown word gets its synonym or a next step, and nothing unrelated [sl
     ["run b.yaml --qps=5", "did you mean --rate?"],
     ["run b.yaml --nodes 5", "`quorate run --help-all` lists the options"],
     ["fuzz dynamo --duration 5s", "did you mean --time?"],
-    ["run split-brain", "did you mean network-partition, one-leader-at-a-time or "],
+    [
+      "run split-brain",
+      "did you mean network-partition, cassandra-network-partition or one-leader-at-a-time?",
+    ],
     ["diff", "did you mean compare?"],
     ["settings", "docs/generated/settings.md lists the settings"],
     ["zzz", "`quorate --help` lists the commands"],

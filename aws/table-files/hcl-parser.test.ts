@@ -80,19 +80,15 @@ test("a parser that cannot allocate its memory fails at once with the cause [slo
   t.regex(stderr, /the HCL parser failed \(WebAssembly.*memory.*ulimit -v/i);
 });
 
-test("a slow machine does not make a valid file an error [slow]", (t) => {
-  // The first 300 timeouts expire at once, while the process works.
-  const setup = `const { wait } = Atomics; let timeouts = 0;
-    Atomics.wait = (cells, index, value, timeout) => {
-      if (timeout === undefined || timeouts++ >= 300) return wait(cells, index, value, timeout);
-      for (const start = process.cpuUsage(); process.cpuUsage(start).user < 1_500; );
-      return "timed-out";
-    }`;
-  const { stdout, stderr } = parseInProcess([], setup, table(""));
-  t.is(stdout, "notes\n", stderr);
-});
-
-test("a parser thread that never starts is an error and not a hang [slow]", (t) => {
-  const setup = 'Atomics.wait = () => "timed-out"';
-  t.regex(parseInProcess([], setup, table("")).stderr, /parser failed \(its thread did not start/);
+test("a parser that runs out of heap is an error, and not a hang or a crash [slow]", (t) => {
+  // The thread's error event follows the timeout, which expires at once.
+  const setup = `const { wait } = Atomics;
+    Atomics.wait = (...args) => (Number.isFinite(args[3]) ? "timed-out" : wait(...args));
+    process.on("worker", (thread) => thread.emit("error", new Error("out of heap")));
+    try { parseTable(${JSON.stringify(table(""))}); } catch (error) { console.error(error.message); }
+    Atomics.wait = wait;
+    await new Promise(setImmediate)`;
+  const { status, stdout, stderr } = parseInProcess([], setup, table(""));
+  t.regex(stderr, /parser failed \(no response in 60 s.*ulimit -v/);
+  t.deepEqual([status, stdout], [0, "notes\n"], stderr);
 });

@@ -3,121 +3,59 @@
  * global variables, so it runs in a worker thread, which starts on first use.
  */
 
+import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { createRequire } from "node:module";
-import { MessageChannel, receiveMessageOnPort, Worker } from "node:worker_threads";
+import { fileURLToPath } from "node:url";
+import type { Worker } from "node:worker_threads";
 import { InputError, type JsonObject } from "../../scenarios/inputs/parsing.ts";
 import type { HclExpression, HclParser } from "../../scenarios/inputs/tables/hcl/hcl-expression.ts";
+import type { HclReply, parseInWorker } from "./hcl-worker.ts";
 
-const replySource = `
-const { Worker, workerData } = require("node:worker_threads");
-const { port, supervisorPort, done, library } = workerData;
-function reply(port, message) {
-  port.postMessage(message);
-  Atomics.add(done, 0, 1);
-  Atomics.notify(done, 0);
-}`;
+/** A thread that runs out of heap cannot report it. The largest allowed file takes about 15 s. */
+const timeoutSeconds = 60;
 
-const parserSource = `${replySource}
-port.on("message", async ([method, name, text]) => {
-  try {
-    reply(port, { result: await require(library)[method](name, text) });
-  } catch (error) {
-    // The parser reports invalid syntax with a plain Error.
-    const isSyntax = error.name === "Error" && error.code === undefined;
-    reply(port, { [isSyntax ? "error" : "failure"]: error.message });
-  }
-});`;
-
-/**
- * The main thread is blocked and receives no events, and a thread that runs out of heap cannot
- * report it. A second thread therefore reports the end of the parser, so a call needs no timeout.
- * The limits on the source text bound its work.
- */
-const supervisorSource = `${replySource}
-const fail = (error) => reply(supervisorPort, { failure: String(error?.message ?? error) });
-process.on("uncaughtException", fail);
-reply(supervisorPort, {});
-const options = { eval: true, workerData: { port, done, library }, transferList: [port] };
-new Worker(${JSON.stringify(parserSource)}, options)
-  .on("error", fail)
-  .on("exit", (code) => fail("it exited with code " + code));`;
+let thread: Worker | undefined;
+let parse: ReturnType<typeof startWorker> | undefined;
 
 function startWorker() {
-  const [parser, supervisor] = [new MessageChannel(), new MessageChannel()];
-  const done = new Int32Array(new SharedArrayBuffer(4));
-  const library = createRequire(import.meta.url).resolve("@cdktn/hcl2json");
+  // Most commands read no HCL, so the library is loaded on demand.
+  const synckit: typeof import("synckit") = createRequire(import.meta.url)("synckit");
+  const file = fileURLToPath(new URL("./hcl-worker.js", import.meta.url));
+  // synckit hides its thread, whose unhandled error event would end the process after a timeout.
+  const onThread = (message: unknown): void => {
+    thread = (message as { worker: Worker }).worker.on("error", () => {});
+  };
+  subscribe("worker_threads", onThread);
   try {
-    const thread = new Worker(supervisorSource, {
-      eval: true,
-      execArgv: [],
-      // The default reserves so much address space that `ulimit -v` could leave none for the parser.
-      resourceLimits: { codeRangeSizeMb: 8 },
-      workerData: { port: parser.port2, supervisorPort: supervisor.port2, done, library },
-      transferList: [parser.port2, supervisor.port2],
+    // `createSyncFn` would return the same thread again after a crash.
+    return synckit.startWorkerThread<typeof parseInWorker>(file, {
+      timeout: timeoutSeconds * 1_000,
     });
-    thread.on("error", () => {}).unref();
-    return { thread, port: parser.port1, supervisorPort: supervisor.port1, done };
+  } finally {
+    unsubscribe("worker_threads", onThread);
+  }
+}
+
+function callParser(...request: Parameters<typeof parseInWorker>): unknown {
+  let reply: HclReply;
+  try {
+    parse ??= startWorker();
+    reply = parse(...request);
   } catch (error) {
-    return fail((error as Error).message);
+    void thread?.terminate();
+    parse = undefined;
+    throw new InputError(describeFailure((error as Error).message));
   }
+  if ("syntaxError" in reply) throw new Error(reply.syntaxError);
+  return reply.result;
 }
 
-let worker: ReturnType<typeof startWorker> | undefined;
-
-function fail(cause: string): never {
-  void worker?.thread.terminate();
-  worker = undefined;
-  const memory = /memory/i.test(cause)
-    ? "raise the limit on virtual memory (ulimit -v), set NODE_OPTIONS=--disable-wasm-trap-handler, or "
-    : "";
-  throw new InputError(
-    `the HCL parser failed (${cause}): ${memory}pass the output of \`terraform show -json PLAN\``,
-  );
-}
-
-/** Nothing reports that the supervisor cannot start, but the process is idle in that case. */
-const maxIdleSeconds = 10;
-/** Other threads can keep the process busy. */
-const maxStartSeconds = 600;
-
-/** A thread that is starting uses the CPU or loads pages, however slow the machine is. */
-function measureActivity(): number {
-  const { userCPUTime, systemCPUTime, majorPageFault } = process.resourceUsage();
-  return (userCPUTime + systemCPUTime) / 1_000 + majorPageFault;
-}
-
-function waitForSupervisor(): void {
-  let idleSeconds = 0;
-  for (let seconds = 0; seconds < maxStartSeconds && idleSeconds < maxIdleSeconds; seconds += 1) {
-    const before = measureActivity();
-    if (Atomics.wait(worker!.done, 0, 0, 1_000) !== "timed-out") return;
-    idleSeconds = measureActivity() - before < 1 ? idleSeconds + 1 : 0;
-  }
-  fail("its thread did not start");
-}
-
-function receiveReply(): unknown {
-  const { port, supervisorPort, done } = worker!;
-  const count = Atomics.load(done, 0);
-  const reply = receiveMessageOnPort(supervisorPort) ?? receiveMessageOnPort(port);
-  if (reply === undefined) {
-    Atomics.wait(done, 0, count);
-    return receiveReply();
-  }
-  const { result, error, failure } = reply.message;
-  if (failure !== undefined) fail(failure);
-  if (error !== undefined) throw new Error(error);
-  return result;
-}
-
-function callParser(method: string, name: string, text: string): unknown {
-  if (worker === undefined) {
-    worker = startWorker();
-    waitForSupervisor();
-    receiveReply();
-  }
-  worker.port.postMessage([method, name, text]);
-  return receiveReply();
+function describeFailure(message: string): string {
+  const cause = message.endsWith("timed-out")
+    ? `no response in ${timeoutSeconds} s, probably for lack of memory`
+    : message;
+  const memory = /memory/i.test(cause) ? "raise the limit on virtual memory (ulimit -v), or " : "";
+  return `the HCL parser failed (${cause}): ${memory}pass the output of \`terraform show -json PLAN\``;
 }
 
 export const hclParser: HclParser = {

@@ -15,10 +15,12 @@ test("every scenario is listed with its question, on one line if it fits", async
 test("a search prints one name and question per match", async (t) => {
   const { out } = await createTestCli(t).type("list", "like two");
   t.deepEqual(out.split("\n"), [
-    "two-cases   What does quorate do when a run is like two-cases?",
     "two-breaks  What does quorate do when a run is like two-breaks?",
+    "two-cases   What does quorate do when a run is like two-cases?",
+    // Its claim begins with "No two replicas".
+    "goes-wrong  What does quorate do when a run is like goes-wrong?",
     "",
-    "2 scenarios; `quorate list NAME` shows details, `quorate run NAME` runs one",
+    "3 scenarios; `quorate list NAME` shows details, `quorate run NAME` runs one",
     "",
   ]);
 });

@@ -108,8 +108,9 @@ async function suggestScenarios(io: Pick<Io, "scenarios">, name: string): Promis
   const nearestName =
     findNearestName(name, allNames) ??
     scenarioAliases.get(findNearestName(name, [...scenarioAliases.keys()]) ?? "");
-  const { findBestMatches } = await import("./scenario-search.ts");
-  const { words, matches } = findBestMatches(scenarios, name);
+  const { searchScenarios } = await import("./scenario-search.ts");
+  const words = name.split(/[\s_-]+/).filter((word) => word !== "");
+  const matches = searchScenarios(scenarios, name);
   if (matches.length === 0)
     return nearestName === undefined
       ? `expected one of the ${counted(allNames.length, "scenario")} that \`quorate list --all\` shows`

@@ -1,96 +1,124 @@
 /** The search of `quorate list`, which also suggests scenarios for an unknown name. */
 
+import MiniSearch, { type Query } from "minisearch";
+import { splitWords, toTerm } from "../../reports/text/search-terms.ts";
 import { claims as allClaims, claimGroups } from "../../scenarios/catalog/claims.ts";
 import { topics } from "../../scenarios/engine/topics.ts";
-import { listRelatedTerms, normalizeTerm } from "../../sim/parts/text/synonyms.ts";
+import { listRelatedTerms } from "../../sim/parts/text/synonyms.ts";
+import { isVague, listCatalogWords } from "./everyday-words.ts";
 import type { ListedScenario } from "./listed-scenario.ts";
 
-/** Ignores case, hyphens and spaces. A short term, such as CAP, matches only a whole word. */
-function containsPhrase(text: string, phrase: string): boolean {
-  const term = normalizeTerm(phrase);
-  return term.length <= 3 && listRelatedTerms(term).length > 0
-    ? text.split(/\W/).map(normalizeTerm).includes(term)
-    : normalizeTerm(`${text}.`).includes(term);
-}
+/** Scenarios that lack some of the words are listed only among this many best ones. */
+const maxPartialMatches = 5;
 
-const matchesSearchWord = (text: string, word: string): boolean =>
-  [word, ...listRelatedTerms(word)].some((term) => containsPhrase(text, term));
-
-/** A match in the name ranks above one in the question, and the phrase itself above a synonym. */
-export function sortByRelevance(
-  scenarios: readonly ListedScenario[],
-  phrase: string,
-): readonly ListedScenario[] {
-  const score = ({ name, question }: ListedScenario): number =>
-    (containsPhrase(name, phrase) ? 8 : 0) +
-    (containsPhrase(question, phrase) ? 4 : 0) +
-    (matchesSearchWord(name, phrase) ? 2 : 0) +
-    (matchesSearchWord(question, phrase) ? 1 : 0);
-  return scenarios.toSorted(
-    (one, other) => score(other) - score(one) || one.name.length - other.name.length,
-  );
-}
-
-/** Returns the scenarios that match every word, or all the words as a phrase or as a group of claims. */
+/** Returns the matching scenarios, the best one first. */
 export function searchScenarios(
   scenarios: readonly ListedScenario[],
-  words: readonly string[],
+  text: string,
 ): readonly ListedScenario[] {
-  const terms = splitHeading(words.join(" "));
-  const hasHeading = (scenario: ListedScenario): boolean =>
-    listHeadings(scenario).some((heading) => heading.join("") === terms.join(""));
-  // The single words of a heading such as "Dynamo and DynamoDB" occur nearly everywhere.
-  const isHeading = scenarios.some(hasHeading);
-  const matches = scenarios.filter((scenario) => {
-    const text = buildSearchText(scenario);
-    return (
-      (!isHeading && words.every((word) => matchesSearchWord(text, word))) ||
-      matchesSearchWord(text, words.join(" ")) ||
-      hasHeading(scenario)
-    );
-  });
-  if (matches.length > 0) return matches;
-  // A quoted phrase that occurs nowhere is treated as its words.
-  const split = words.flatMap((each) => each.trim().split(/\s+/));
-  if (split.length > words.length) return searchScenarios(scenarios, split);
-  // A word of a heading, such as "keys", would add a whole group to a search that has results.
-  return scenarios.filter((scenario) =>
-    listHeadings(scenario).some(
-      (heading) => terms.length > 0 && terms.every((term) => heading.includes(term)),
-    ),
+  const index = createIndex(scenarios);
+  const words = splitWords(text);
+  const resultsByWord = words.flatMap((word, at) =>
+    toTerm(word) === null ? [] : [index.search(toQuery(index, words, at))],
   );
+  // One familiar word among many does not make a search for something else a match.
+  if (resultsByWord.filter(({ length }) => length > 0).length < resultsByWord.length / 3) return [];
+  const ranked = [...Map.groupBy(resultsByWord.flat(), ({ id }) => id as number)]
+    .map(([id, results]) => ({
+      scenario: scenarios[id]!,
+      hasEveryWord: results.length === resultsByWord.length,
+      // MiniSearch multiplies by the number of terms that match, which would favor synonyms.
+      score:
+        Math.sqrt(results.length) *
+        results.reduce((sum, { score, queryTerms }) => sum + score / queryTerms.length, 0),
+    }))
+    .sort((one, other) => other.score - one.score);
+  return ranked
+    .filter(
+      ({ hasEveryWord, score }, rank) =>
+        hasEveryWord || (rank < maxPartialMatches && score > ranked[0]!.score / 2),
+    )
+    .map(({ scenario }) => scenario);
 }
 
-/** Searches for the words of a name, such as "sort key" for `sort-key`. */
-export function findBestMatches(scenarios: readonly ListedScenario[], name: string) {
-  const words = name.split(/[\s_-]+/).filter((word) => word !== "");
-  const matches = words.length === 0 ? [] : searchScenarios(scenarios, words);
-  return { words, matches: sortByRelevance(matches, words.join(" ")) };
+/** Synonyms are stored without separators, so "hot partition" is also indexed as "hotpartition". */
+const joinWords = (words: readonly string[], at: number): readonly string[] =>
+  [2, 3].flatMap((count) =>
+    at >= 0 && at + count <= words.length ? words.slice(at, at + count).join("") : [],
+  );
+
+const wordFields = ["name", "question", "details"];
+
+function createIndex(scenarios: readonly ListedScenario[]): MiniSearch {
+  const index = new MiniSearch({
+    fields: [...wordFields, "phrases", "detailPhrases"],
+    tokenize(text, field) {
+      const words = splitWords(text);
+      return wordFields.includes(field!) ? words : words.flatMap((_, at) => joinWords(words, at));
+    },
+    processTerm: toTerm,
+    searchOptions: {
+      tokenize: splitWords,
+      boost: { name: 1.2, details: 0.5, detailPhrases: 0.3 },
+    },
+  });
+  index.addAll(
+    scenarios.map(({ name, topic, question, claims, cases, caseLabels, controls = [] }, id) => {
+      const headings = [
+        topic === null ? "" : `${topic} ${topics[topic]}`,
+        ...new Set(claims.map((claim) => claimGroups[claim[0]!])),
+      ].join("\n");
+      const claimTexts = claims.flatMap((claim) => [claim, allClaims[claim]]);
+      const details = [
+        headings,
+        ...claimTexts,
+        ...cases,
+        ...caseLabels,
+        ...controls.map(({ label }) => label),
+      ].join("\n");
+      return {
+        id,
+        name,
+        question,
+        details,
+        phrases: `${name}\n${question}`,
+        detailPhrases: details,
+      };
+    }),
+  );
+  return index;
 }
 
-const splitHeading = (text: string): readonly string[] =>
-  text
-    .split(/[\s,_-]+/)
-    .map(normalizeTerm)
-    .filter((word) => word !== "" && word !== "and");
-
-/** Returns the words in the heading of each group of claims that the scenario demonstrates. */
-const listHeadings = ({ claims }: ListedScenario): readonly (readonly string[])[] =>
-  claims.map((id) => splitHeading(claimGroups[id[0]!] ?? id));
-
-const buildSearchText = ({
-  name,
-  topic,
-  question,
-  claims,
-  cases,
-  caseLabels,
-}: ListedScenario): string =>
-  [
-    name,
-    topic === null ? "" : `${topic} ${topics[topic]}`,
-    question,
-    ...claims.flatMap((id) => [id, allClaims[id] ?? ""]),
-    ...cases,
-    ...caseLabels,
-  ].join("\n");
+/** Matches one word, the phrases that contain it, and their synonyms. */
+function toQuery(index: MiniSearch, words: readonly string[], at: number): Query {
+  const word = words[at]!;
+  const phrases = [
+    ...joinWords(words, at - 2).slice(1),
+    ...joinWords(words, at - 1),
+    ...joinWords(words, at),
+  ];
+  const ownTerms = new Set([word, ...phrases].map(toTerm));
+  const synonyms = new Set(
+    [word, ...phrases]
+      .flatMap((each) => [...listRelatedTerms(each), ...listCatalogWords(each)])
+      .filter((each) => !ownTerms.has(toTerm(each))),
+  );
+  return {
+    queries: [
+      // Only an unknown word is completed, so that "Dynamo" does not find DynamoDB.
+      {
+        queries: [word],
+        fields: wordFields,
+        prefix: index.search(word).length === 0 && word.length > 3,
+        boostTerm: () => (isVague(word) ? 0.3 : 1),
+      },
+      { queries: phrases, boostTerm: () => 0.5 },
+      // A long synonym may be a stem, such as "idempoten". The first one is the preferred term.
+      ...[...synonyms].map((synonym, rank) => ({
+        queries: [synonym],
+        prefix: synonym.length > 5,
+        boostTerm: () => (rank === 0 ? 0.8 : 0.45),
+      })),
+    ],
+  };
+}

@@ -2,6 +2,7 @@
 
 /*! Includes MiniSearch, copyright Luca Ongaro, under the MIT license. */
 import MiniSearch, { type SearchResult } from "minisearch";
+import { splitWords, toTerm, wordPattern } from "../text/search-terms.ts";
 import { onAddressChange, parseAddress, updateAddress } from "./address.ts";
 import { getById, readJson, selectAll } from "./dom.ts";
 
@@ -16,21 +17,9 @@ const input = getById<HTMLInputElement>("query");
 const list = getById("matches");
 const moreButton = getById("more");
 
-const wordPattern = /[\p{L}\p{N}]+/gu;
-/** A question such as "why is my table throttled" must not depend on these words. */
-const stopWords = new Set(
-  "a an and are can do does how i in is it my of on the to what when why".split(" "),
-);
-
-/** Removes common endings, so that "throttled" also finds "throttling". */
-function toTerm(word: string): string | null {
-  const lower = word.toLowerCase();
-  return stopWords.has(lower) ? null : lower.replace(/(?<=.{3})(ing|ed|es|e|(?<!s)s)$/, "");
-}
-
 const index = new MiniSearch({
   fields: ["title", "name", "text"],
-  tokenize: (text) => text.match(wordPattern) ?? [],
+  tokenize: splitWords,
   processTerm: toTerm,
   searchOptions: {
     combineWith: "AND",

@@ -50,10 +50,10 @@ test("an exact name shows the scenario's cases and expected failures", async (t)
 });
 
 test("a search with no matches is rejected", async (t) => {
-  const { code, out, err } = await createTestCli(t).type("list", "two-cases", "cassandra");
+  const { code, out, err } = await createTestCli(t).type("list", "redis", "cassandra");
   t.is(code, 254);
   t.is(out, "");
-  t.regex(err, /^quorate: no scenario matches "two-cases cassandra": try a word such as .*\n$/);
+  t.regex(err, /^quorate: no scenario matches "redis cassandra": try a word such as .*\n$/);
 });
 
 test("--json lists the same scenarios", async (t) => {

@@ -4,7 +4,6 @@ import { type Topic, topics } from "../../../scenarios/engine/topics.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
 import type { ListedScenario } from "../../catalog/listed-scenario.ts";
 import { readScenarioIndex } from "../../catalog/scenario-index.ts";
-import { searchScenarios, sortByRelevance } from "../../catalog/scenario-search.ts";
 import { exitCode } from "../../process/exit-code.ts";
 import { UsageError } from "../../process/usage-error.ts";
 import { formatControl } from "../../terminal/control-text.ts";
@@ -34,7 +33,7 @@ export const listCommand: CommandFactory = (io, done) =>
   createCommand(io, "list", "list or search the scenarios and the questions they answer")
     .argument("[words...]", "words to search for, or the name of a scenario to show in detail")
     .usage("[options] [words...]")
-    .option("--all", "list every scenario, not only the five core topics")
+    .option("--all", "list every scenario or match, not only the first few")
     .option("--claims", "list every claim and the scenarios that demonstrate it")
     .option("--json", "print one JSON document instead of text")
     .option("--no-color", "disable colors, like the NO_COLOR environment variable")
@@ -69,7 +68,7 @@ export const listCommand: CommandFactory = (io, done) =>
       io.out.write(
         flags.claims
           ? formatClaims(io, flags, scenarios)
-          : formatScenarios(io, flags, scenarios, words),
+          : await formatScenarios(io, flags, scenarios, words),
       );
       done(exitCode.holds);
     });
@@ -79,16 +78,20 @@ function formatClaims(io: Io, flags: Flags, scenarios: readonly ListedScenario[]
   return renderClaimsList(scenarios, createPaint(io.out, io, flags.color), getOutputWidth(io.out));
 }
 
-function formatScenarios(
+async function formatScenarios(
   io: Io,
   flags: Flags,
   scenarios: readonly ListedScenario[],
   words: readonly string[],
-): string {
+): Promise<string> {
   const named = scenarios.find(
     ({ name }) => words.length === 1 && name === resolveScenarioAlias(words[0]!),
   );
-  const matches = named ? [named] : searchScenarios(scenarios, words);
+  let matches = named ? [named] : scenarios;
+  if (!named && words.length > 0) {
+    const { searchScenarios } = await import("../../catalog/scenario-search.ts");
+    matches = searchScenarios(scenarios, words.join(" "));
+  }
   if (matches.length === 0 && words.length > 0) {
     throw new UsageError(
       `no scenario matches "${words.join(" ")}": try a word such as index or zone, or use --all to list all ${scenarios.length}`,
@@ -97,7 +100,7 @@ function formatScenarios(
   if (flags.json) return `${printableJson(matches, 2)}\n`;
   if (words.length === 0) return renderOverview(io, flags, matches);
   if (named) return renderDetails(io, flags, named);
-  return renderMatches(io, flags, sortByRelevance(matches, words.join(" ")));
+  return renderMatches(io, flags, matches);
 }
 
 /** Renders each scenario's name and question, grouped by topic. */
@@ -118,11 +121,16 @@ function renderOverview(io: Io, flags: Flags, scenarios: readonly ListedScenario
   return `${drawnRows}\n${showsAll ? "" : others}${footer}\n`;
 }
 
+const maxShownMatches = 10;
+
 function renderMatches(io: Io, flags: Flags, matches: readonly ListedScenario[]): string {
   const paint = createPaint(io.out, io, flags.color);
-  const rows = matches.map((each) => toRow(each, paint));
+  const shown = flags.all ? matches : matches.slice(0, maxShownMatches);
+  const rows = shown.map((each) => toRow(each, paint));
+  const omitted = matches.length - shown.length;
+  const others = omitted > 0 ? `--all shows ${omitted} more.\n` : "";
   const footer = `${countOf(matches.length, "scenario")}; \`quorate list NAME\` shows details, \`quorate run NAME\` runs one`;
-  return `${renderColumns(rows, computeWidths(io, matches))}\n${footer}\n`;
+  return `${renderColumns(rows, computeWidths(io, shown))}\n${others}${footer}\n`;
 }
 
 const toRow = ({ name, question }: ListedScenario, paint: Paint): readonly Cell[] => [

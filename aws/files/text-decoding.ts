@@ -12,8 +12,8 @@ export function* decodeText(chunks: Iterable<Uint8Array>): Generator<string> {
     const encoding = chunk[0] === 0xff && chunk[1] === 0xfe ? "utf-16le" : "utf-8";
     decoder ??= new TextDecoder(encoding, { fatal: true });
     const text = decodeChunk(decoder, chunk);
-    // UTF-32, and UTF-16 without the mark, can decode without an error to text that is full of NULs.
-    if (isFirst && text.includes("\0")) throw new EncodingError();
+    // UTF-32, and UTF-16 without the mark, can decode without an error, but with NULs in the first line.
+    if (isFirst && /^\n?[^\n]*\0/.test(text)) throw new EncodingError();
     yield text;
   }
   if (decoder) decodeChunk(decoder);

@@ -44,12 +44,17 @@ test("every other encoding is rejected", (t) => {
     "a code page that starts like a byte order mark": Buffer.from("ÿ,ab", "latin1"),
     "a code page in the last byte": Buffer.from("1,café", "latin1"),
     "UTF-16LE without a mark": utf16(ascii),
+    "UTF-16LE without a mark, after an empty line": utf16(`\n${ascii}`),
     "UTF-16BE without a mark": utf16(ascii).swap16(),
     "UTF-16BE": utf16(`\uFEFF${ascii}`).swap16(),
     "UTF-32LE": utf32(`\uFEFF${ascii}`),
     "UTF-32BE": utf32(`\uFEFF${ascii}`).swap32(),
   }))
     t.throws(() => read(content), encodingError, name);
+});
+
+test("a NUL in a value is no sign of another encoding", (t) => {
+  t.is(read("time,key\n1,a\0b\n"), "time,key\n1,a\0b\n");
 });
 
 test("the only non-ASCII character can appear late in the file", (t) => {

@@ -8,8 +8,9 @@
 const { Session } = require("node:inspector");
 const { GCProfiler, getHeapStatistics, setFlagsFromString } = require("node:v8");
 
-// Without crc32, the CLI uses no code cache, whose contents would change the counts.
-Reflect.deleteProperty(require("node:zlib"), "crc32");
+// A code cache would change the counts. With a tag that never repeats, the CLI neither finds nor saves one.
+let tag = 0;
+require("node:v8").cachedDataVersionTag = () => tag++;
 // Optimized code allocates less, and the moment at which it is ready depends on the machine.
 setFlagsFromString("--no-maglev --no-turbofan");
 

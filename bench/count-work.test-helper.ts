@@ -18,10 +18,11 @@ interface WorkOptions {
 }
 
 const toPreload = ([pattern, replacement]: readonly [RegExp, string]) => `
-  const { prototype } = require("node:module");
-  const compile = prototype._compile;
-  prototype._compile = function (text, ...rest) {
-    return compile.call(this, text.replace(${pattern}, ${JSON.stringify(replacement)}), ...rest);
+  const vm = require("node:vm");
+  vm.Script = class extends vm.Script {
+    constructor(text, options) {
+      super(text.replace(${pattern}, ${JSON.stringify(replacement)}), options);
+    }
   };`;
 
 export function countWork(

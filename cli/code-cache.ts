@@ -13,7 +13,7 @@ const fs: typeof import("node:fs") = require("node:fs");
 const { dirname, join }: typeof import("node:path") = require("node:path");
 const { cachedDataVersionTag }: typeof import("node:v8") = require("node:v8");
 const { Script }: typeof import("node:vm") = require("node:vm");
-const { crc32 }: Partial<typeof import("node:zlib")> = require("node:zlib");
+const { crc32 }: typeof import("node:zlib") = require("node:zlib");
 
 export interface CacheKey {
   /** Selects the cache file. Runs with the same name should execute similar code. */
@@ -40,8 +40,6 @@ const headerBytes = 4 * (1 + maxVariants);
  * @param file contains only ASCII characters
  */
 export function loadWithCodeCache(file: string, { name, variant }: CacheKey): CachedModule {
-  // Node.js 21 to 22.1 has no `crc32`.
-  if (crc32 === undefined) return { exports: require(file), isWarm: false, saveCache() {} };
   // The tag depends on V8's version and flags and on the processor's features.
   const tag = cachedDataVersionTag();
   const cacheFile = join(dirname(file), "code-cache", `${name}.${tag.toString(16)}`);
@@ -64,7 +62,7 @@ export function loadWithCodeCache(file: string, { name, variant }: CacheKey): Ca
 
 function compile(file: string, cache: Buffer = Buffer.alloc(0)) {
   const source = readAsFunction(file);
-  const sourceChecksum = crc32!(source);
+  const sourceChecksum = crc32(source);
   const header = Buffer.alloc(headerBytes);
   cache.copy(header);
   const cachedData = cache.subarray(headerBytes);
@@ -97,7 +95,7 @@ function readAsFunction(file: string): Buffer {
 
 /** V8 itself checks only the length of the source, and it can crash on damaged data. */
 const computeChecksum = (sourceChecksum: number, header: Buffer, data: Buffer): number =>
-  crc32!(data, crc32!(header.subarray(4), sourceChecksum));
+  crc32(data, crc32(header.subarray(4), sourceChecksum));
 
 function evaluate(script: InstanceType<typeof Script>, file: string): unknown {
   const module = Object.assign(new Module(file), { filename: file, loaded: true });

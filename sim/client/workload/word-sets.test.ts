@@ -11,7 +11,7 @@ const read = (...carts: readonly string[]) =>
 
 test("DY-34, DY-35: a word in any version is kept, even if another version removed it", (t) => {
   const both = read("a", "a b c");
-  t.deepEqual(both, { words: ["a", "b", "c"], context: "seen" });
+  t.deepEqual(both, { text: "a b c", context: "seen" });
   t.is(applySetChange(both, { kind: "add", word: "d" }, 7), "a b c d");
   t.is(applySetChange(both, { kind: "remove", word: "b" }, 7), "a c");
 });

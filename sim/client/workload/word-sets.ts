@@ -6,6 +6,7 @@
 
 import type { Value } from "../../parts/requests/condition.ts";
 import type { Done } from "../../parts/requests/operation.ts";
+import { separateCommonWords } from "../../parts/text/common-words.ts";
 
 export type SetChange =
   /** `word` defaults to the request's ID, so that every addition is unique. */
@@ -14,23 +15,23 @@ export type SetChange =
 
 export interface SetRead {
   /** The union of all versions. */
-  readonly words: readonly string[];
+  readonly text: string;
   /** The context of the versions read. The client's write replaces exactly these versions. */
   readonly context: string | undefined;
 }
 
-export const parseSetResponse = ({ value = "", siblings = [value], context }: Done): SetRead => ({
-  words: [...new Set(siblings.flatMap(splitWords))],
-  context,
-});
+export function parseSetResponse({ value = "", siblings = [value], context }: Done): SetRead {
+  const { prefix, others } = separateCommonWords(siblings.map(String));
+  return { text: (prefix + [...new Set(others.flat())].join(" ")).trimEnd(), context };
+}
 
 export const splitWords = (value: Value): readonly string[] =>
   String(value)
     .split(" ")
     .filter((word) => word !== "");
 
-export function applySetChange({ words }: SetRead, change: SetChange, defaultWord: Value): string {
+export function applySetChange({ text }: SetRead, change: SetChange, defaultWord: Value): string {
   const word = change.word ?? String(defaultWord);
-  const others = words.filter((each) => each !== word);
-  return (change.kind === "add" ? [...others, word] : others).join(" ");
+  const others = ` ${text} `.replaceAll(` ${word} `, " ");
+  return (change.kind === "add" ? others + word : others).trim();
 }

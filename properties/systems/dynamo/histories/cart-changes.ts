@@ -4,6 +4,7 @@
  */
 
 import type { History, Operation } from "../../../../sim/client/history.ts";
+import { separateCommonWords } from "../../../../sim/parts/text/common-words.ts";
 
 /**
  * An item that an acknowledged write added or removed, relative to the cart that its client last
@@ -16,12 +17,10 @@ export interface CartChange {
   readonly write: Operation;
 }
 
-export function getCartItems({ result, siblings }: Operation): ReadonlySet<string> {
-  const carts = siblings ?? (result === undefined ? [] : [result]);
-  return new Set(
-    carts.flatMap((cart) => String(cart).split(" ")).filter((cartItem) => cartItem !== ""),
-  );
-}
+const listCarts = ({ result = "", siblings = [result] }: Operation) => siblings.map(String);
+
+export const getCartItems = (read: Operation): ReadonlySet<string> =>
+  new Set(listCarts(read).flatMap((cart) => cart.split(" ").filter((item) => item !== "")));
 
 export const isSuccessfulRead = ({ kind, outcome }: Operation): boolean =>
   kind === "get" && outcome === "ok";
@@ -31,18 +30,17 @@ export function listCartChanges({
   operations,
 }: History): ReadonlyMap<string, readonly CartChange[]> {
   const changes = new Map<string, CartChange[]>();
-  const lastSeenCarts = new Map<string, ReadonlySet<string>>();
+  const lastSeenCarts = new Map<string, readonly string[]>();
   for (const operation of operations) {
     const { key, client, kind, outcome } = operation;
     if (outcome !== "ok" || (kind !== "get" && kind !== "put")) continue;
     const clientCartKey = `${client} ${key}`;
-    const before = lastSeenCarts.get(clientCartKey) ?? new Set();
-    const current =
-      kind === "get"
-        ? getCartItems(operation)
-        : getCartItems({ ...operation, result: operation.argument });
-    lastSeenCarts.set(clientCartKey, current);
+    const seen = lastSeenCarts.get(clientCartKey) ?? [""];
+    const carts = kind === "get" ? listCarts(operation) : [String(operation.argument)];
+    lastSeenCarts.set(clientCartKey, carts);
     if (kind === "get") continue;
+    const [written, ...read] = separateCommonWords([...carts, ...seen]).others;
+    const [current, before] = [new Set(written), new Set(read.flat())];
     const list = changes.get(key) ?? [];
     for (const cartItem of current) {
       if (!before.has(cartItem)) list.push({ thing: cartItem, isAdded: true, write: operation });

@@ -36,6 +36,7 @@ import { type CaseDetails, type CaseRun, startCase } from "./runner/run-case.ts"
 import { listShownIncidents } from "./runner/shown-causes.ts";
 import type { CaseFingerprint } from "./runner/simulate/case-fingerprint.ts";
 import { type CaseSteps, finishCase } from "./runner/simulate/case-steps.ts";
+import type { Ending } from "./runner/simulate/run-ending.ts";
 import type { Scenario } from "./scenario.ts";
 
 export interface RunOptions {
@@ -116,6 +117,8 @@ export interface RunOutput {
   readonly traces: readonly Trace[];
   /** One per case. */
   readonly fingerprints: readonly CaseFingerprint[];
+  /** How each case ended, by its name. */
+  readonly endings: ReadonlyMap<string, Ending>;
   /**
    * The distinct coverage points of all cases, sorted (see `properties/coverage`). Empty unless
    * `coverage` is set.
@@ -269,6 +272,7 @@ export function planRun(
         recording: addInputs(recording),
         traces: runs.flatMap(({ trace }) => (trace === undefined ? [] : [trace])),
         fingerprints: runs.map((run) => run.fingerprint),
+        endings: new Map(runs.map((run) => [run.recording.result.name, run.ending])),
         reached: sortFeatures(runs.flatMap((run) => run.reached)),
       };
     },

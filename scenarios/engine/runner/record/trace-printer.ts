@@ -41,6 +41,8 @@ export interface TraceOptions {
   readonly request?: number;
   /** Prints only this role's events. */
   readonly role?: string;
+  /** How the cases ended in an earlier run with the same options. It saves a run. */
+  readonly endings?: ReadonlyMap<string, Ending>;
 }
 
 /** @throws RangeError with a user-facing message if the case or role does not exist */
@@ -55,16 +57,15 @@ export function traceScenario(
   if (options.role !== undefined && !addresses.includes(options.role)) {
     throw new RangeError(`unknown role "${options.role}": expected one of ${addresses.join(", ")}`);
   }
-  const { from = 0, until = Number.POSITIVE_INFINITY } = options;
+  const { until = Number.POSITIVE_INFINITY } = options;
   const roles = [...new Set(placements.map(({ role }) => role))];
-  const filterLines = createLineFilter(options);
   const names = [listDisplayNames(assembled)];
   const writeLine = (line: string) => write(applyDisplayNames(line, names));
   const simulation = createSimulation({
     seed: options.seed,
     ...toSimulationOptions(assembled),
     mode: "fast",
-    observers: [createTracePrinter(roles, assembled, filterLines, from, writeLine)],
+    observers: [createTracePrinter(roles, assembled, options, writeLine)],
   });
   simulation.runUntil(at(Math.min(until, phases.loadEnds) as Duration));
   if (until <= phases.loadEnds) return;
@@ -89,9 +90,9 @@ export function checkTraceSize(scenario: Scenario, options: TraceOptions): void 
 /** How a run ends depends on its checks, so the case is run once more with them. */
 function findEnding(scenario: Scenario, options: TraceOptions): Ending {
   const { chosen, name, assembled } = findCase(scenario, options);
-  const { seed } = options;
+  const { seed, endings } = options;
   try {
-    return runCase(chosen, name, assembled, { ...resultOnly, seed }).ending;
+    return endings?.get(name) ?? runCase(chosen, name, assembled, { ...resultOnly, seed }).ending;
   } catch {
     // A trace is most useful when a role or a check throws. A role throws again in the trace itself.
     return { end: assembled.phases.end };
@@ -127,10 +128,14 @@ function createLineFilter({ request, role }: TraceOptions): LineFilter {
 function createTracePrinter(
   roles: readonly AnyRole[],
   { schedule, faults, placements }: Assembled,
-  filterLines: LineFilter,
-  from: number,
+  options: TraceOptions,
   write: (line: string) => void,
 ): Observer {
+  const { from = 0, request } = options;
+  const filterLines = createLineFilter(options);
+  // Replacing keys and IDs takes half the time of a step. An internal ID may stand for the request.
+  const mayMention =
+    request === undefined ? undefined : new RegExp(`\\br(${request}|-?\\d{16,})\\b`);
   const printOutsideRoles = (now: number, subject: string, text: string, role = ""): void => {
     if (now < from) return;
     const line = `${formatTime(now)}  ${subject.padEnd(addressWidth)}  ${text}`;
@@ -145,8 +150,12 @@ function createTracePrinter(
         const { address } = roleStep.actor;
         names.observe(address, roleStep.effects);
         if (world.now < from) return;
-        for (const line of filterLines(address, formatStep(step, role, world.now, names)))
-          write(line);
+        const parts = describeStep(step, role);
+        if (mayMention && !parts.some(({ text }) => mayMention.test(text))) return;
+        const [first, ...effects] = parts.map(({ text, subject }) => names.apply(text, subject));
+        const head = `${formatTime(world.now)}  ${address.padEnd(addressWidth)}  ${first}`;
+        const lines = [head, ...effects.map((text) => effectIndent + text)];
+        for (const line of filterLines(address, lines)) write(line);
         return;
       }
     },
@@ -169,16 +178,16 @@ const addressWidth = 12;
 
 const formatTime = (now: number): string => (now / 1_000).toFixed(3).padStart(12);
 
-function formatStep(step: Step, role: AnyRole, now: number, names: TraceNames): string[] {
-  const { actor, event, effects } = step.by(role)!;
-  const head = `${formatTime(now)}  ${actor.address.padEnd(addressWidth)}  `;
-  const indent = " ".repeat(12 + 2 + addressWidth + 4);
+const effectIndent = " ".repeat(12 + 2 + addressWidth + 4);
+
+/** Describes the step's event, and then each of its effects. */
+function describeStep(step: Step, role: AnyRole): { text: string; subject: unknown }[] {
+  const { event, effects } = step.by(role)!;
   return [
-    head +
-      names.apply(formatEvent(event as Event<AnyMessage, AnyMessage> | undefined, role), event),
+    { text: formatEvent(event as Event<AnyMessage, AnyMessage> | undefined, role), subject: event },
     ...(effects as readonly Effect<AnyMessage, AnyMessage>[])
       .filter((effect) => effect.kind !== "note" || effect.fact.kind === "console")
-      .map((effect) => indent + names.apply(formatEffect(effect, role), effect)),
+      .map((effect) => ({ text: formatEffect(effect, role), subject: effect })),
   ];
 }
 

@@ -49,6 +49,7 @@ const scenarioFileSchema = looseObjectSchema({
   }),
   zones: listOf(zone),
   tenants: listOf(tenant),
+  omitsUnusedItems: v.exactOptional(v.literal(true, "true")),
   length: v.pipe(count, v.maxValue(maxDuration, `at most 31 days (${maxDuration})`)),
   settle: v.pipe(count, v.maxValue(maxDuration, `at most 31 days (${maxDuration})`)),
   operations: listOf(operation),

@@ -66,6 +66,7 @@ export interface ScenarioFile {
   readonly steps?: readonly (ScriptStep & Pick<FaultLine, "necessary">)[];
   readonly zones: Script["zones"];
   readonly tenants: Script["tenants"];
+  readonly omitsUnusedItems?: true;
   /** The duration of the workload. */
   readonly length: number;
   /** The idle time between the workload and the final reads. */
@@ -103,7 +104,7 @@ export function createScenarioFile(
   shrunk: ShrinkResult,
 ): ScenarioFile {
   const { script, found: failedCheck, result, before: originalSize, isMinimal } = shrunk;
-  const { zones, tenants, length, settle, draws, steps } = script;
+  const { zones, tenants, length, settle, draws, steps, omitsUnusedItems } = script;
   return {
     tool: "quorate",
     is: "scenario",
@@ -136,6 +137,7 @@ export function createScenarioFile(
     ...(steps && { steps: steps.map((step) => ({ ...step, necessary: isMinimal })) }),
     zones,
     tenants,
+    ...(omitsUnusedItems && { omitsUnusedItems }),
     length,
     settle,
     ...(!isMinimal && { isUnfinished: true }),
@@ -198,6 +200,7 @@ export const toScript = ({
   operations,
   faults,
   steps,
+  omitsUnusedItems,
   length,
   settle,
   drawSeed,
@@ -208,6 +211,7 @@ export const toScript = ({
   operations: operations.map(({ says: _, ...operation }) => operation),
   faults: faults.map(({ id, fault }) => (id === undefined ? fault : { ...fault, id })),
   ...(steps && { steps }),
+  ...(omitsUnusedItems && { omitsUnusedItems }),
   length: length as Duration,
   settle: settle as Duration,
   ...(drawSeed !== undefined && { draws: { seed: drawSeed, pinned: pinnedDraws } }),

@@ -142,3 +142,22 @@ test("an interrupted shrink writes the smallest failing run so far [slow]", asyn
   t.regex(out, /^Shrinking was interrupted or reached its event limit/m);
   t.regex((await cli.type("replay", "least.json", "--quiet")).out, /^reproduced/);
 });
+
+test("a large table keeps only the initial items that the remaining requests use [slow]", async (t) => {
+  const { type, directory } = createTestCli(t);
+  const file = {
+    systems: ["cassandra"],
+    table: {},
+    workload: { rate: 20, keys: "zipf:0.99:2000" },
+    faults: [{ at: "1s", partition: ["a", ["b", "c"]], for: "3s" }],
+    duration: "5s",
+    expect: { holds: ["no-stale-reads"] },
+  };
+  writeFileSync(join(directory, "stale.json"), JSON.stringify(file));
+  const { out } = await type("shrink", "stale.json", "--seed", "1", "--out", "least.json");
+  t.regex(out, /^Shrunk to 2 requests and 1 fault/);
+  t.like(JSON.parse((await type("replay", "least.json", "--json")).out), { identical: true });
+  await type("run", "least.json", "--out", "least", "--no-shrink");
+  const history = readFileSync(join(directory, "least/history.jsonl"), "utf8");
+  t.is(new Set(history.match(/"key-\d+"/g)).size, 1);
+});

@@ -1,6 +1,7 @@
 /** A run as an explicit list of requests, faults and random draws. */
 
 import type { AnyCall } from "../../../sim/client/call.ts";
+import { listCallItems } from "../../../sim/client/call-items.ts";
 import { formatExactDuration } from "../../../sim/faults/fault-formatting.ts";
 import { describeFault, type FaultSpec } from "../../../sim/faults/schedule.ts";
 import type { Zone } from "../../../sim/kernel/system.ts";
@@ -17,6 +18,8 @@ export interface Script {
   readonly faults: readonly ScriptFault[];
   /** The steps of the case's timeline that happen, if it has any. If omitted, all of them do. */
   readonly steps?: readonly ScriptStep[];
+  /** Omits the initial items whose partition keys no request uses. */
+  readonly omitsUnusedItems?: true;
   /** Length of the workload. All faults end at this time. */
   readonly length: Duration;
   /** Time to settle before the final reads. */
@@ -75,6 +78,9 @@ export function listRemovals(
     })),
   ];
 }
+
+export const listKeys = ({ call }: ScriptOperation): string[] =>
+  [call, ...listCallItems(call)].map(({ key }) => key).filter((key) => key !== "");
 
 /** Returns the client's role address, such as "client-b-3", or "client-reader-b-3" for a tenant. */
 export const clientName = ({ tenant, zone, seat: clientNumber }: ScriptClient): string =>

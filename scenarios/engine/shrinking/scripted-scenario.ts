@@ -5,7 +5,7 @@ import type { RecordedWorkload, Workload } from "../../../sim/client/workload/wo
 import { hasRandomFaults } from "../runner/prepare/random-faults.ts";
 import { type Case, type Scenario, type Tenant, withCaseSetup } from "../scenario.ts";
 import { disableEntries, isStep, listTimeline, type TimelineEntry } from "../timeline.ts";
-import { clientName, indexClients, type Script, type ScriptOperation } from "./script.ts";
+import { clientName, indexClients, listKeys, type Script, type ScriptOperation } from "./script.ts";
 import { producesResult } from "./single-check.ts";
 import { type DrawRecorder, StableDraws } from "./stable-draws.ts";
 
@@ -97,6 +97,7 @@ function toRecordedWorkload(
     reads: originalWorkload.reads,
     ...(originalWorkload.table === undefined ? {} : { table: originalWorkload.table }),
     retries: originalWorkload.retries,
+    ...(script.omitsUnusedItems && { initialKeys: new Set(script.operations.flatMap(listKeys)) }),
     ...(script.draws && { original: originalWorkload, reservedIds: reserveIds(script, own) }),
   };
 }

@@ -3,7 +3,6 @@
  * seconds, so the result is the same on every machine.
  */
 
-import { listCallItems } from "../../../sim/client/call-items.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import type { Assembled } from "../runner/prepare/assemble.ts";
 import { prepare } from "../runner/prepare/prepare.ts";
@@ -12,7 +11,7 @@ import { removeChunks } from "./ddmin.ts";
 import { recordFailure } from "./first-failure.ts";
 import { mergeFaults, replaceChains } from "./merge-faults.ts";
 import { Reduction, type ShrinkPass } from "./reduction.ts";
-import { listRemovals, type ScriptOperation } from "./script.ts";
+import { listKeys, listRemovals, type ScriptOperation } from "./script.ts";
 import { addTimeline, recordScript } from "./script-recorder.ts";
 import { type Cause, failsWithout, ShrinkSearch } from "./search.ts";
 import {
@@ -85,6 +84,7 @@ export function shrink(
   const recorded = recordFailure(target, assembled, at, trials, causes);
   if (recorded === undefined || (isNumeric(target) && !recorded.cause)) return undefined;
   const search = new ShrinkSearch(recorded.failure, target, trials, recorded.cause);
+  if ((assembled.deployment.stored?.length ?? 0) > manyItems) search.apply([omitUnusedItems]);
   minimize(search, trials);
   const isMinimal = !trials.spent;
   search.apply([unpinUnused]);
@@ -114,6 +114,12 @@ export function shrink(
     ...(isUnrelatedToBug && { failsWithoutBug: true }),
   };
 }
+
+/** With more initial items, loading them takes most of a small trial's time. */
+const manyItems = 1_000;
+
+const omitUnusedItems: ShrinkPass = (failure, _target, trials) =>
+  trials.findFailure({ ...failure.script, omitsUnusedItems: true }) ?? failure;
 
 /**
  * Runs the shrinking passes until none makes progress. Passes that take few trials come first,
@@ -240,6 +246,3 @@ function guessRelevant({
   const keys = new Set(named.flatMap(listKeys));
   return [named, operations.filter((each) => listKeys(each).some((key) => keys.has(key)))];
 }
-
-const listKeys = ({ call }: ScriptOperation): string[] =>
-  [call, ...listCallItems(call)].map(({ key }) => key).filter((key) => key !== "");

@@ -34,8 +34,9 @@ export function listPreloadedItems(workload: Workload | undefined): readonly Sto
 function listLoggedItems(workload: RecordedWorkload): readonly Stored[] {
   const { log } = workload.arrivals;
   // A log of explicit calls was recorded from another workload (`original`), so use its items.
-  if (log.calls !== undefined) return listPreloadedItems(workload.original);
-  const { table } = workload;
+  const { original, initialKeys, table } = workload;
+  if (log.calls !== undefined)
+    return listPreloadedItems(original).filter(({ key }) => initialKeys?.has(key) ?? true);
   const visited = new Set<number | string>();
   const stored: Stored[] = [];
   log.keys.forEach((key, entry) => {

@@ -87,6 +87,8 @@ export interface RecordedWorkload {
   };
   /** In a shrunk run: the workload that the requests were recorded from. */
   readonly original?: Workload;
+  /** In a shrunk run: the partition keys whose initial items exist. Defaults to all. */
+  readonly initialKeys?: ReadonlySet<string>;
   readonly reservedIds?: ReservedIds;
   readonly readBack?: ReadBack;
   /** The read consistency for entries that do not specify one. */
@@ -209,6 +211,7 @@ export const workloadKeys: OptionKeys<Workload> = {
   arrivals: true,
   inheritsReads: false,
   original: false,
+  initialKeys: false,
   reservedIds: false,
 };
 

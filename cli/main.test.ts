@@ -45,7 +45,7 @@ test("the process exits with the command's exit code [slow]", async (t) => {
   const { code, out, err } = await quorate(tmpdir(), "run", "leader-crsh");
   t.is(code, 254);
   t.is(out, "");
-  t.regex(err, /^quorate: unknown scenario "leader-crsh": did you mean leader-crash\? .+\n$/);
+  t.regex(err, /^quorate: unknown scenario "leader-crsh": did you mean leader-crash, .+\n$/);
 });
 
 /** Starts the program with its output connected to a pipe that has not been read yet. */

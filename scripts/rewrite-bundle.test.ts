@@ -2,24 +2,16 @@ import { runInThisContext } from "node:vm";
 import test from "ava";
 import { rewriteBundle } from "./rewrite-bundle.js";
 
-test("only dynamic imports and leading spreads with further properties are rewritten", (t) => {
+test("only dynamic imports are rewritten", (t) => {
   t.is(
-    rewriteBundle("f({...import(a),b:{...c,...d}})"),
-    "f({...{},...__importModule(a),b:{...{},...c,...d}})",
+    rewriteBundle('f({...import(a),b:import(import(c))},"import(d)")'),
+    'f({...__importModule(a),b:__importModule(__importModule(c))},"import(d)")',
   );
-  const unchanged = 'f({...a},{b,...a},"{...a,b} import(c)",({...rest})=>[...rest,1])';
-  t.is(rewriteBundle(unchanged), unchanged);
 });
 
 test("methods named import, regular expressions and the text of templates are unchanged", (t) => {
-  const unchanged = "a.import(b),a?.import(b),({import(c){}}),/{...a,b}/,`{...a,b} import(c)`";
+  const unchanged = "a.import(b),a?.import(b),({import(c){}}),/import(a)/,`import(c)`";
   t.is(rewriteBundle(unchanged), unchanged);
-  t.is(rewriteBundle("({...f(a,[b,c])})"), "({...f(a,[b,c])})");
-});
-
-test("a rewritten spread keeps its order of evaluation and a __proto__ key", (t) => {
-  const code = `(a => JSON.stringify({ ...a, b: a.n++ }))(JSON.parse('{"__proto__":1,"n":1}'))`;
-  t.is(runInThisContext(rewriteBundle(code)), '{"__proto__":1,"n":1,"b":1}');
 });
 
 test("escaping keeps the meaning of regular expressions and templates", (t) => {

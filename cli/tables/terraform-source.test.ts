@@ -133,6 +133,8 @@ test("invalid syntax and tables in modules are rejected with the cause", (t) => 
   t.throws(() => read(t, onDemand("ttl {")), {
     message: /^cannot parse main\.tf as Terraform source code: main\.tf:2,.*Unclosed/,
   });
+  const { message } = t.throws(() => read(t, onDemand('a = "open\nb = "x"\nc = "y"')));
+  t.is(message.match(/Invalid multi-line string/g)?.length, 1);
   t.throws(() => read(t, 'module "table" {\nsource = "./dynamodb"\n}'), {
     message: /terraform show -json PLAN/,
   });

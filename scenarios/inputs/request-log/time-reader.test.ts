@@ -56,3 +56,8 @@ test("a comma is read as a decimal mark if it is unambiguous", (t) => {
 test("a time of day without a date is rejected", (t) => {
   t.is(createTimeReader(false)("09:00:05", undefined), 'the time "09:00:05" has no date');
 });
+
+test("a date that does not exist is not called a wrong format", (t) => {
+  const text = "2026-02-30T09:00:04Z";
+  t.is(createTimeReader(false)(text, undefined), `"${text}" is not a valid date and time`);
+});

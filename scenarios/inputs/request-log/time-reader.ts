@@ -27,6 +27,7 @@ export function createTimeReader(
     if (parsedDate !== "") return parsedDate;
     if (/^\d\d?:\d\d/.test(text)) return `the time "${text.slice(0, 40)}" has no date`;
     const shown = text.length > 40 ? `${text.slice(0, 40)}…` : text;
+    if (/^\d{4}-\d\d-\d\d/.test(text)) return `"${shown}" is not a valid date and time`;
     return `expected a number or an ISO 8601 time, got "${shown}"`;
   };
 }

@@ -81,7 +81,9 @@ export function createModuleLoader(
     } catch (error) {
       if (error instanceof InputError)
         throw new InputError(`cannot read ${name}: ${error.message}`);
-      const cause = (error as Error).message.replace(/^parse config: \[(.*)\]$/s, "$1");
+      const causes = (error as Error).message.replace(/^parse config: \[(.*)\]$/s, "$1");
+      // The later errors usually follow from the first.
+      const [cause] = causes.split(` ${name}:`);
       return new InputError(`cannot parse ${name} as Terraform source code: ${cause}`);
     }
   }

@@ -128,6 +128,7 @@ test("trace shows the stored events of a run that cannot be repeated [slow]", as
   rmSync(author.path("one/trace.bin"));
   t.is((await author.type("trace one")).out, out.replace("trace.bin", "trace.jsonl"));
   t.regex((await author.type("trace one --request r1")).err, /no request IDs/);
+  t.regex((await author.type("trace one --role client-a")).out, /^[\d.]+ ms +client-a-1 /m);
 });
 
 test("trace follows a write into its GSI, and the report has the workload [slow]", async (t) => {

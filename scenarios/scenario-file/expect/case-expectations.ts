@@ -75,6 +75,6 @@ function explainNoneServed({ kind, phrase, members }: UnservedGroup): string {
   const outcome = kind === "failed" ? phrase : `were ${phrase}`;
   const { reason } = members[0]!;
   if (reason === "unsupported")
-    return "no request was served, because the system does not support them. Change workload.requests, for example to put, or expect requestsServed: {max: 0%} under metrics";
+    return "no request was served, because the system does not support them. Change workload.requests, for example to put or, if it has conditions, read-then-conditional-put, or expect requestsServed: {max: 0%} under metrics";
   return `no request was served; most often they ${outcome} (${reason}). If that is intended, expect requestsServed: {max: 0%} under metrics`;
 }

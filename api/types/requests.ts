@@ -8,6 +8,7 @@ export type {
   Outcome as OperationOutcome,
   PageRange,
   PartOperation,
+  UntouchedItems,
 } from "../../sim/client/history.ts";
 export type { Failure, FailureCause } from "../../sim/client/request-classes.ts";
 export type { UnservedKind } from "../../sim/client/unserved.ts";

@@ -31,6 +31,7 @@ export type {
   CaseFingerprint,
   FingerprintParts,
 } from "../../scenarios/engine/runner/simulate/case-fingerprint.ts";
+export type { Ending as RunEnding } from "../../scenarios/engine/runner/simulate/run-ending.ts";
 export type { CaseSetup, MissingFeature, Transport } from "../../scenarios/engine/scenario.ts";
 export type { ConsumerOption, TableNote, TableSetting } from "../../scenarios/engine/table-note.ts";
 export type { FailedCheck, FailedRun } from "../../scenarios/engine/testing/check-failure.ts";

@@ -35,7 +35,7 @@ test.serial(
     ])
       t.true(text.includes(`\n  ${row}\n`), row);
     const prose = text.replaceAll(/\s+/g, " ");
-    t.regex(prose, /For 1\.92 s when the leader crashes\. .* or the old lease \(2 s\)/);
+    t.regex(prose, /For 1\.92 s when the leader crashes\. .* or lease \(2 s\)/);
     t.regex(prose, /Cassandra's driver can send a third of the minority's requests to unreachable/);
     t.regex(prose, /One key lives in one partition/);
     t.notRegex(text, /✖|checks? passed/);

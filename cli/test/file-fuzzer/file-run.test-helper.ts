@@ -25,6 +25,8 @@ export interface FileRun extends CommandOutput {
     command: string,
     ...flags: readonly string[]
   ): Promise<CommandOutput & { read(name: string): string }>;
+  /** Runs any command line in the file's directory. */
+  type: TestCli["type"];
   /** Runs a changed file with the same seed, and reads its results and history. */
   runVariant(file: FileData): Promise<FileRun | CommandOutput>;
 }
@@ -88,6 +90,7 @@ export async function runFile(
       const stored = await cli.type(command, path, "--jobs", "1", "--out", out, ...flags);
       return { ...stored, read: (name) => readFileSync(join(out, name), "utf8") };
     },
+    type: cli.type,
     runVariant: (data) => runFile(cli, data, seed, "variant"),
   };
 }

@@ -1,5 +1,5 @@
 import type { RunResult } from "../../../properties/results/run-result.ts";
-import { hasSystem, listSystems } from "./file-data.test-helper.ts";
+import { type FileData, hasSystem, listSystems } from "./file-data.test-helper.ts";
 import type { FileRun } from "./file-run.test-helper.ts";
 
 /** These bugs need no fault. The default is for the relational databases. */
@@ -10,16 +10,22 @@ const bugs: Readonly<Record<string, string>> = {
   mongodb: "tells-before-the-disk-has-it",
 };
 
+/** Returns the file with only its first system, and a bug that this system can have. */
+export function chooseBug(own: FileData) {
+  const file = { ...own, systems: own.systems.slice(0, 1) };
+  const hasIndex = hasSystem(file, "dynamodb") && own.table?.indexes?.length > 0;
+  const database = listSystems(file)[0]!.split(":")[0]!;
+  const bug = hasIndex ? "old-entry-stays" : (bugs[database] ?? "answer-from-memory");
+  return { file, bug };
+}
+
 /** A disk that lies, and a clock that jumps, in the workload's last millisecond hide no earlier violation. */
 export async function* checkLateFault({
   file: own,
   cases,
   rerun,
 }: FileRun): AsyncGenerator<string, void, void> {
-  const file = { ...own, systems: own.systems.slice(0, 1) };
-  const hasIndex = hasSystem(file, "dynamodb") && own.table?.indexes?.length > 0;
-  const database = listSystems(file)[0]!.split(":")[0]!;
-  const bug = hasIndex ? "old-entry-stays" : (bugs[database] ?? "answer-from-memory");
+  const { file, bug } = chooseBug(own);
   const flags = ["--json", "--no-shrink", "--set", `bug=${bug}`];
   const first = await rerun("run", file, ...flags);
   if (first.code !== 1) return;

@@ -27,6 +27,7 @@ import {
 } from "./file-data.test-helper.ts";
 import type { Complaints, FileRun } from "./file-run.test-helper.ts";
 import { checkFlag } from "./flag-oracle.test-helper.ts";
+import { checkLargeTable } from "./large-table-oracle.test-helper.ts";
 import { checkLateFault } from "./late-fault-oracle.test-helper.ts";
 import { checkLimitFlags } from "./limit-oracle.test-helper.ts";
 import { checkMatrixCell } from "./matrix-oracle.test-helper.ts";
@@ -37,6 +38,7 @@ import { checkOverload } from "./overload-oracle.test-helper.ts";
 import { checkCharts } from "./page-oracle.test-helper.ts";
 import { checkPropertyPage } from "./property-oracle.test-helper.ts";
 import { checkSameVerdict } from "./same-verdict-oracle.test-helper.ts";
+import { checkThreads } from "./thread-oracle.test-helper.ts";
 
 const pickBySeed = <Value>(values: readonly Value[], seed: number): Value | undefined =>
   values[(Math.imul(seed, 0x9e3779b1) >>> 8) % values.length];
@@ -272,9 +274,9 @@ export const rerunOracles: Readonly<Record<string, RerunOracle>> = {
   outcome: checkOutcome,
   "equal-histories": checkEqualHistories,
   "cut-off": checkCutOff,
-  overview: checkOverview,
+  overview: combine(checkOverview, checkThreads),
   matrix: checkMatrixCell,
-  "late-fault": checkLateFault,
+  "late-fault": combine(checkLateFault, checkLargeTable),
   control: checkControl,
   copy: checkCopy,
   overload: combine(checkOverload, checkBurst),

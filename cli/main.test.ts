@@ -1,5 +1,5 @@
-import { execFile, spawn } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { execFile, execFileSync, spawn } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import test from "ava";
@@ -46,6 +46,21 @@ test("the process exits with the command's exit code [slow]", async (t) => {
   t.is(code, 254);
   t.is(out, "");
   t.regex(err, /^quorate: unknown scenario "leader-crsh": did you mean leader-crash, .+\n$/);
+});
+
+test("a Terraform file is read under a limit of 6 GB on virtual memory [slow]", (t) => {
+  const directory = emptyFolder();
+  t.teardown(() => rmSync(directory, { recursive: true, force: true }));
+  const table = `resource "aws_dynamodb_table" "notes" {
+    name = "notes"
+    hash_key = "id"
+    billing_mode = "PAY_PER_REQUEST"
+  }`;
+  writeFileSync(join(directory, "main.tf"), table);
+  const command = [process.execPath, ...cliArguments, "plan", "--table", "main.tf"];
+  const script = 'ulimit -v 6000000 && exec "$@"';
+  const out = execFileSync("bash", ["-c", script, "bash", ...command], { cwd: directory });
+  t.regex(`${out}`, /^answer: Yes/);
 });
 
 /** Starts the program with its output connected to a pipe that has not been read yet. */

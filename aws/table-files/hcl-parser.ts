@@ -11,7 +11,7 @@ import { InputError, type JsonObject } from "../../scenarios/inputs/parsing.ts";
 import type { HclExpression, HclParser } from "../../scenarios/inputs/tables/hcl/hcl-expression.ts";
 import type { HclReply, parseInWorker } from "./hcl-worker.ts";
 
-/** A thread that runs out of heap cannot report it. The largest allowed file takes about 15 s. */
+/** A thread that runs out of heap cannot report it. */
 const timeoutSeconds = 60;
 
 let thread: Worker | undefined;

@@ -30,6 +30,8 @@ function listV8Flags(command: string): readonly string[] {
     ...(recordingCommands.includes(command) ? ["--no-allocation-site-pretenuring"] : []),
     "--max-inlined-bytecode-size-cumulative=100",
     "--invocation-count-for-turbofan=100000",
+    // 1 GiB. Under `ulimit -v`, the HCL parser's default of 4 GiB leaves no room for its heap.
+    "--wasm-max-mem-pages=16384",
   ];
 }
 

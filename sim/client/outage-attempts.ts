@@ -27,6 +27,8 @@ export interface Attempt {
   provenUntil: number;
   /** Another attempt, in any scope, succeeded while this one waited. */
   isOvertaken: boolean;
+  /** When a troubled partition last served this zone again, before the attempt was sent. */
+  lastRecovery: number;
 }
 
 /** Returns the attempts that overlap [start, end], in order of invocation. */
@@ -75,6 +77,7 @@ export function listAttempts(
         isWaiting,
         provenUntil: until,
         isOvertaken: false,
+        lastRecovery: 0,
       });
   }
   return attempts.filter(({ zone }) => activeZones.has(zone));

@@ -67,7 +67,8 @@ const tableRules: Record<string, KeyRule> = {
     value: oneOf(regions, regions, regions.slice(0, 2)),
   },
   "table.consistency": {
-    when: (file, { regions, ttl }) => regions?.length === 3 && !ttl && !hasLsi(file),
+    when: (file, { regions, ttl, transactions }) =>
+      regions?.length === 3 && !ttl && !transactions && !hasLsi(file),
     chance: 0.8,
     value: oneOf("strong"),
   },
@@ -86,10 +87,7 @@ const tableRules: Record<string, KeyRule> = {
     chance: 0.6,
     value: drawConsumers,
   },
-  "table.transactions": {
-    when: (file) => hasDynamoDb(file) && !isStrongGlobal(file),
-    chance: 0.04,
-  },
+  "table.transactions": { when: hasDynamoDb, chance: 0.04 },
   "table.indexCoverage": { when: (file) => hasGsi(file) && !hasIndexKey(file, /coverage/) },
   "table.projection": { when: (file) => hasGsi(file) && !hasIndexKey(file, /projection/) },
   ...forKeys("table", "partitions start tableClass pitr", { when: hasDynamoDb }),

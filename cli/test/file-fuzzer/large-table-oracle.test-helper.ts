@@ -5,7 +5,7 @@ import { chooseBug } from "./late-fault-oracle.test-helper.ts";
 /** The checks and the shrinker skip the items that no request touches, here most of the table. */
 export async function* checkLargeTable(run: FileRun): Complaints {
   const { file: own, bug } = chooseBug(run.file);
-  const { items: _, ...workload } = own.workload;
+  const { items, hotKey, ...workload } = own.workload;
   const file = { ...own, workload: { ...workload, keys: "zipf:0.99:2000" } };
   const correct = await run.rerun("run", file, "--quiet", "--no-shrink");
   if (correct.code === 1 || correct.code > 2)

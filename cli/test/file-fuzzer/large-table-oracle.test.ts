@@ -4,7 +4,7 @@ import { createTestCli } from "../../commands.test-helper.ts";
 import { type FileRun, runFile } from "./file-run.test-helper.ts";
 import { checkLargeTable } from "./large-table-oracle.test-helper.ts";
 
-test("the large-table oracle notices a shrunk run that gets its unused items back [slow]", async (t) => {
+test("the large-table oracle notices a shrunk run that no longer fails [slow]", async (t) => {
   const file = {
     systems: ["dynamodb"],
     workload: { rate: "10/s", keys: 3, writes: "100%" },
@@ -16,7 +16,7 @@ test("the large-table oracle notices a shrunk run that gets its unused items bac
     if (command === "replay") {
       const text = readFileSync(path, "utf8");
       t.regex(text, /"omitsUnusedItems": true/);
-      writeFileSync(path, text.replace(/"omitsUnusedItems": true,/, ""));
+      writeFileSync(path, text.replaceAll("ack-before-quorum", "old-entry-stays"));
     }
     return run.type(command, path, ...flags);
   };

@@ -12,7 +12,7 @@ const bugs: Readonly<Record<string, string>> = {
 
 /** Returns the file with only its first system, and a bug that this system can have. */
 export function chooseBug(own: FileData) {
-  const file = { ...own, systems: own.systems.slice(0, 1) };
+  const file: FileData = { ...own, systems: own.systems.slice(0, 1) };
   const hasIndex = hasSystem(file, "dynamodb") && own.table?.indexes?.length > 0;
   const database = listSystems(file)[0]!.split(":")[0]!;
   const bug = hasIndex ? "old-entry-stays" : (bugs[database] ?? "answer-from-memory");

@@ -28,10 +28,14 @@ export interface CapacityPlan {
   /** The same with the storage of month 12. Absent if that costs less than a cent more. */
   readonly month12Cost?: number;
   /**
-   * Present if provisioned capacity is too low for the traffic. This is the first month's cost in
-   * on-demand mode or with capacity for the busiest minute, whichever is lower.
+   * Present if provisioned capacity is too low for the traffic. These are the two costs above in
+   * on-demand mode or with capacity for the busiest minute, whichever is cheaper.
    */
-  readonly unthrottledCost?: { readonly dollars: number; readonly mode: CapacityPlan["mode"] };
+  readonly unthrottledCost?: {
+    readonly dollars: number;
+    readonly month12Dollars?: number;
+    readonly mode: CapacityPlan["mode"];
+  };
   /** The Region and dates of the prices, and the free tier that is deducted. */
   readonly pricing: Omit<Bills, "cases">;
   /** The limits that were reached, with the one that throttled the most attempts first. */

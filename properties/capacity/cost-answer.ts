@@ -17,7 +17,7 @@ interface CostLimit {
 export function computeLimitedCost(plan: PlanCosts, { maxThrottled }: CostLimit): number {
   const { monthlyCost, month12Cost = monthlyCost, unthrottledCost } = plan;
   if (unthrottledCost === undefined || maxThrottled !== undefined) return month12Cost;
-  return month12Cost - monthlyCost + unthrottledCost.dollars;
+  return unthrottledCost.month12Dollars ?? unthrottledCost.dollars;
 }
 
 export const exceedsMaxCost = (plan: PlanCosts, limit: CostLimit): boolean =>
@@ -40,7 +40,7 @@ export function describeCost(plan: CapacityPlan, limit: CostLimit): readonly str
       plan.unthrottledCost?.mode === "on-demand"
         ? "in on-demand mode"
         : "with capacity for the busiest minute";
-    const period = month12Cost > monthlyCost ? "in month 12" : "per month";
+    const period = plan.unthrottledCost?.month12Dollars ? "in month 12" : "per month";
     const dollars = dollarText(computeLimitedCost(plan, limit));
     sentences.push(`Serving every request ${how} would cost ${dollars} ${period}${aboveLimit}.`);
   }

@@ -111,6 +111,8 @@ export interface Usage {
   readonly storedBytes: number;
   /** Absent if the table stays at `storedBytes` for the whole month. */
   readonly storageGrowth?: StorageGrowth;
+  /** Replaces `storageGrowth` in provisioned mode, if the capacity cannot serve every write. */
+  readonly throttledStorageGrowth?: StorageGrowth;
   /** The part of `storedBytes` that is the billed overhead of the items that existed at the start. */
   readonly initialOverheadBytes?: number;
   /** The number of Regions that share the storage equally. Each has a free tier. Defaults to 1. */

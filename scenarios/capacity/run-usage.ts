@@ -43,6 +43,9 @@ export function completeRunUsage(run: TableRun): Usage {
     units: [...units, ...(planned ? scalePlannedUnits(planned, usage).filter(isExpiry) : [])],
     storedBytes,
     ...(storageGrowth && { storageGrowth }),
+    ...(planned?.throttledStorageGrowth && {
+      throttledStorageGrowth: planned.throttledStorageGrowth,
+    }),
     ...(steadyCapacity && { steadyCapacity }),
     ...(growingReads && { growingReads }),
     ...(planned?.assumesMoreItems && { assumesMoreItems: true }),

@@ -320,6 +320,23 @@ test("queries of a table that fills are priced at their mean size in the month [
   t.regex(answer.sentence, /^Yes\..* lasts 30 days \(--duration 30d\), the answer is no/);
 });
 
+test("throttled inserts use no storage, unless the cost is that of serving every request", async (t) => {
+  const plan = async (wcu: number, rate: number) =>
+    (
+      await run(t, `plan --wcu ${wcu} --rcu 1 --rate ${rate}/s --writes 1 --keys latest --json`)
+    ).json();
+  const [throttled, slow, sufficient] = [
+    await plan(21, 210),
+    await plan(21, 21),
+    await plan(210, 210),
+  ];
+  isNear(t, throttled.monthlyCost, slow.monthlyCost);
+  isNear(t, throttled.month12Cost, slow.month12Cost);
+  isNear(t, throttled.unthrottledCost.dollars, sufficient.monthlyCost);
+  isNear(t, throttled.unthrottledCost.month12Dollars, sufficient.month12Cost);
+  t.deepEqual(throttled.bill.month12.onDemand, sufficient.bill.month12.onDemand);
+});
+
 test("the worst moment of a slow workload has its rate", async (t) => {
   const { worstMoment } = (await run(t, "plan --rate 12/min --json")).json();
   t.like(worstMoment.load, { rate: "0.2/s", length: "50s" });

@@ -2,7 +2,12 @@
 
 import { describeUnpricedRegions } from "../../../properties/capacity/bill-text.ts";
 import type { Assumption, CapacityPlan } from "../../../properties/capacity/capacity-plan.ts";
-import type { RegionalPrices, UnitRates, Usage } from "../../../properties/results/bills.ts";
+import type {
+  BilledCapacity,
+  RegionalPrices,
+  UnitRates,
+  Usage,
+} from "../../../properties/results/bills.ts";
 import {
   computeBills,
   priceUsage,
@@ -35,10 +40,10 @@ export function billPlan(
   { length, mode, prices, described }: BillOptions,
 ): PlanCosts {
   const expiries = computeExpiryRates(state, length);
-  const { sufficient, ...capacities } = computeCapacities(state, length, expiries);
+  const { sufficient, writtenShare, ...capacities } = computeCapacities(state, length, expiries);
   const prewarming = computePrewarming(state, described);
   const usage: Usage = {
-    ...computeUsage(state, length, expiries),
+    ...computeUsage(state, length, expiries, writtenShare),
     ...capacities,
     ...(prewarming.read + prewarming.write > 0 && { prewarming }),
   };
@@ -46,23 +51,33 @@ export function billPlan(
   const { cases: _, ...pricing } = computeBills([{ result: { name: "" }, usage }], prices);
   const column = mode === "on-demand" ? "onDemand" : "provisioned";
   const monthlyCost = bill.month[column];
-  const unthrottledCost =
-    mode === "provisioned" && priceCheaperMode({ ...usage, steadyCapacity: sufficient }, prices);
+  const month12Cost = bill.month12?.[column];
+  const unthrottledCost = mode === "provisioned" && priceCheaperMode(usage, sufficient, prices);
+  const savesByThrottling =
+    unthrottledCost &&
+    (unthrottledCost.month12Dollars ?? unthrottledCost.dollars) > (month12Cost ?? monthlyCost);
   return {
     monthlyCost,
-    ...(bill.month12 && { month12Cost: bill.month12[column] }),
-    ...(unthrottledCost && unthrottledCost.dollars > monthlyCost && { unthrottledCost }),
+    ...(month12Cost !== undefined && { month12Cost }),
+    ...(savesByThrottling && { unthrottledCost }),
     pricing,
     usage,
     bill,
   };
 }
 
-function priceCheaperMode(usage: Usage, { list }: RegionalPrices) {
-  const { onDemand, provisioned } = priceUsage(usage, list).month;
-  return onDemand < provisioned
-    ? { dollars: onDemand, mode: "on-demand" as const }
-    : { dollars: provisioned, mode: "provisioned" as const };
+function priceCheaperMode(
+  { throttledStorageGrowth: _, ...usage }: Usage,
+  steadyCapacity: BilledCapacity,
+  { list }: RegionalPrices,
+): NonNullable<CapacityPlan["unthrottledCost"]> {
+  const { month, month12 } = priceUsage({ ...usage, steadyCapacity }, list);
+  const column = month.onDemand < month.provisioned ? "onDemand" : "provisioned";
+  return {
+    dollars: month[column],
+    ...(month12 && { month12Dollars: month12[column] }),
+    mode: column === "onDemand" ? "on-demand" : "provisioned",
+  };
 }
 
 /** Only an increase beyond the current warm throughput is charged, and it applies to every replica. */

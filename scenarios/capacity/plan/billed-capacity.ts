@@ -14,6 +14,7 @@ import { countBilledRegions } from "./usage.ts";
 /**
  * Returns the billed capacity as simulated, over the first month, and as `sufficient` to avoid
  * throttling: the month's capacity, raised to the busiest minute's demand wherever it is too low.
+ * `writtenShare` is the largest share of the requested writes that the month's capacity can serve.
  *
  * @param expiries the write units per second that replicated TTL deletions add to each resource
  */
@@ -58,6 +59,10 @@ export function computeCapacities(state: PlanState, length: number, expiries: re
     };
     return { ...capacity, read: raise("read", 0), write: raise("write", expiries[at]!) };
   });
+  // A GSI that lacks capacity throttles the table's writes too.
+  const writtenShares = controls.map(({ resource: { write } }, at) =>
+    write.requested === 0 ? 1 : steady[at]!.write / roundRate(write.requested / length),
+  );
   const sum = (each: readonly BilledCapacity[]) => sumOverRegions(state, each, length);
   const growingReads: Usage["growingReads"] = controls.flatMap(
     ({ resource: { name, kind } }, at) =>
@@ -69,6 +74,7 @@ export function computeCapacities(state: PlanState, length: number, expiries: re
     capacity: sum(simulated),
     steadyCapacity: sum(steady),
     sufficient: sum(sufficient),
+    writtenShare: Math.min(1, ...writtenShares),
     ...(growingReads.length > 0 && { growingReads }),
   };
 }

@@ -1,7 +1,7 @@
 /** Converts the totals of a plan to the usage that its bill is computed from. */
 
 import { describeUnobserved } from "../../../properties/capacity/recorded-metrics-text.ts";
-import type { Usage, UsedUnits } from "../../../properties/results/bills.ts";
+import type { StorageGrowth, Usage, UsedUnits } from "../../../properties/results/bills.ts";
 import { secondsPerMonth } from "../../../properties/systems/dynamodb/billing/monthly-bill.ts";
 import { deleteUnits } from "../../../sim/parts/items/capacity-units.ts";
 import { storedBytes } from "../../../sim/parts/items/item-size.ts";
@@ -23,11 +23,15 @@ import type { PlanState } from "./setup.ts";
 import { sumBy, toMicroseconds } from "./timeline.ts";
 import { type Costs, createCosts, sumLsiUnits } from "./traffic/traffic.ts";
 
-/** @param expiries the result of `computeExpiryRates` */
+/**
+ * @param expiries the result of `computeExpiryRates`
+ * @param writtenShare the share of the writes that provisioned capacity can serve
+ */
 export function computeUsage(
   state: PlanState,
   length: number,
   expiries: readonly number[],
+  writtenShare: number,
 ): Omit<Usage, "capacity"> {
   const { input, resources, recorders, reads, gsiReads, writes, stream } = state;
   const { table, config } = input;
@@ -46,7 +50,7 @@ export function computeUsage(
     units: listUsedUnits(state, expiries, length),
     storedBytes: computeStorage(state, length).end,
     ...(overhead > 0 && { initialOverheadBytes: Math.round(regions * overhead) }),
-    ...projectStorage(state, length),
+    ...projectStorage(state, length, writtenShare),
     ...(regionNames.length > 0 && { regionNames }),
     ...(regions > 1 && { regions }),
     ...(table.tableClass && { tableClass: table.tableClass }),
@@ -207,12 +211,26 @@ function computeInitialOverhead({ input }: PlanState, indexes: readonly IndexMod
   return items * entriesPerItem * storedBytes(0, regions !== undefined);
 }
 
-/** Returns the growth of storage if every requested write is served, and what recovery covers. */
+/** Returns the growth of storage in each capacity mode, and what recovery covers. */
 function projectStorage(
   state: PlanState,
   length: number,
-): Pick<Usage, "storageGrowth" | "recoveryShare"> {
-  const bytesAt = modelStorage(state, state.writes.requests / length);
+  writtenShare: number,
+): Pick<Usage, "storageGrowth" | "throttledStorageGrowth" | "recoveryShare"> {
+  const rate = state.writes.requests / length;
+  const growth = projectGrowth(state, rate);
+  const recoveryShare = computeRecoveryShare(state, (growth.start + growth.limit) / 2);
+  const grows = growth.perSecond > 0;
+  return {
+    ...(grows && { storageGrowth: growth }),
+    ...(grows &&
+      writtenShare < 1 && { throttledStorageGrowth: projectGrowth(state, rate * writtenShare) }),
+    ...(recoveryShare > 0 && { recoveryShare }),
+  };
+}
+
+function projectGrowth(state: PlanState, writesPerSecond: number): Required<StorageGrowth> {
+  const bytesAt = modelStorage(state, writesPerSecond);
   // The bill assumes linear growth up to a limit. Growth over a fixed set of keys slows down, so
   // the rate is taken from the time that it needs for half of a month's growth.
   const [start, bytesAfterMonth] = [bytesAt(0), bytesAt(longestMonth)];
@@ -220,12 +238,7 @@ function projectStorage(
   while (halfGrowthTime > 1 && bytesAt(halfGrowthTime / 2) - start > (bytesAfterMonth - start) / 2)
     halfGrowthTime /= 2;
   const perSecond = (bytesAt(halfGrowthTime / 2) - start) / (halfGrowthTime / 2);
-  const month12 = bytesAt(11.5 * secondsPerMonth);
-  const recoveryShare = computeRecoveryShare(state, (start + bytesAfterMonth) / 2);
-  return {
-    ...(perSecond > 0 && { storageGrowth: { start, perSecond, limit: bytesAfterMonth, month12 } }),
-    ...(recoveryShare > 0 && { recoveryShare }),
-  };
+  return { start, perSecond, limit: bytesAfterMonth, month12: bytesAt(11.5 * secondsPerMonth) };
 }
 
 /** GSIs are not backed up (developer guide, point-in-time recovery). */

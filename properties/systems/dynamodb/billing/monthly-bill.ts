@@ -71,12 +71,7 @@ export function priceUsage(usage: Usage, standard: PriceList): MonthlyBill {
   };
   return {
     lines,
-    committed: applyCommitments(
-      { ...usage, capacity },
-      month,
-      sumCost(storageAndStreamLines, "onDemand"),
-      prices,
-    ),
+    committed: applyCommitments({ ...usage, capacity }, month, storageAndStreamLines, prices),
     unused: Math.max(0, capacityCost - sumCost(throughputLines, "provisioned")),
     month,
     ...priceMonth12(usage, month, prices),
@@ -129,30 +124,36 @@ function priceMonth12(
   month: CostByMode,
   prices: PriceList,
 ): Pick<MonthlyBill, "month12"> {
-  const { storageGrowth: growth } = usage;
-  if (growth?.month12 === undefined) return {};
-  const costOf = (bytes: number) => sumCost(listStorageLines(usage, bytes, prices), "onDemand");
-  const added = costOf(growth.month12) - costOf(computeMeanBytes(growth));
-  if (added < 0.01) return {};
-  return { month12: { onDemand: month.onDemand + added, provisioned: month.provisioned + added } };
+  if (usage.storageGrowth?.month12 === undefined) return {};
+  const first = listStorageLines(usage, computeMeanBytes, prices);
+  const last = listStorageLines(usage, ({ month12 }) => month12!, prices);
+  const added = (mode: keyof CostByMode) => sumCost(last, mode) - sumCost(first, mode);
+  if (added("onDemand") < 0.01) return {};
+  return {
+    month12: {
+      onDemand: month.onDemand + added("onDemand"),
+      provisioned: month.provisioned + added("provisioned"),
+    },
+  };
 }
 
 /**
  * Applies the discount of each commitment: a savings plan, or capacity that is reserved in blocks.
- * Storage and streams (`otherCosts`) are never discounted.
+ * Storage and streams (`otherLines`) are never discounted.
  */
 function applyCommitments(
   { capacity, units, tableClass }: Usage,
   month: CostByMode,
-  otherCosts: number,
+  otherLines: readonly MonthlyLine[],
   prices: PriceList,
 ): readonly CommitmentCost[] {
   // Replicated write units cannot be reserved.
   const isGlobal = units.some(({ what }) => what === "other Regions");
+  const discounted = (mode: keyof CostByMode) => month[mode] - sumCost(otherLines, mode);
   return commitments.flatMap(
     ({ name, off: discount, block: blockUnits }): readonly CommitmentCost[] => {
-      const onDemand = month.onDemand - discount.onDemand * (month.onDemand - otherCosts);
-      let provisioned = month.provisioned - discount.provisioned * (month.provisioned - otherCosts);
+      const onDemand = month.onDemand - discount.onDemand * discounted("onDemand");
+      let provisioned = month.provisioned - discount.provisioned * discounted("provisioned");
       if (blockUnits !== undefined) {
         // Reserved capacity is not available for Standard-IA (developer guide, reserved capacity).
         if (tableClass !== undefined) return [];
@@ -206,20 +207,15 @@ const provisionedCost = (
 
 export const secondsPerMonth = hoursPerMonth * 3_600;
 
-/** Returns the lines that cost the same in both capacity modes. */
 function listStorageAndStreamLines(
   usage: Usage,
   months: number,
   prices: PriceList,
 ): readonly MonthlyLine[] {
-  const { storedBytes, storageGrowth, streamReads, streamReader } = usage;
+  const { streamReads, streamReader } = usage;
   const calls = streamReads / months;
   return [
-    ...listStorageLines(
-      usage,
-      storageGrowth ? computeMeanBytes(storageGrowth) : storedBytes,
-      prices,
-    ),
+    ...listStorageLines(usage, computeMeanBytes, prices),
     ...createLineIfUsed(
       { what: "stream reads", unit: "calls", run: streamReads, month: calls },
       "streams-read",
@@ -228,7 +224,23 @@ function listStorageAndStreamLines(
   ];
 }
 
+/** @param getBytes returns the mean size in the month that is priced */
 function listStorageLines(
+  usage: Usage,
+  getBytes: (growth: StorageGrowth) => number,
+  prices: PriceList,
+): readonly MonthlyLine[] {
+  const { storedBytes, storageGrowth, throttledStorageGrowth = storageGrowth } = usage;
+  const price = (growth: StorageGrowth | undefined) =>
+    priceStorage(usage, growth ? getBytes(growth) : storedBytes, prices);
+  const throttled = price(throttledStorageGrowth);
+  return price(storageGrowth).map((line, at) => ({
+    ...line,
+    provisioned: throttled[at]?.provisioned ?? 0,
+  }));
+}
+
+function priceStorage(
   { storedBytes, regions = 1, recoveryShare = 0 }: Usage,
   meanBytes: number,
   prices: PriceList,

@@ -174,28 +174,6 @@ test("a partition's recovery bounds only the outages of those that were down wit
   t.deepEqual([measureAt(2e6), measureAt(8e6)], [9_001, null]);
 });
 
-test("two outages of a zone are not joined by a partition that it rarely writes", (t) => {
-  const clientPlaces = new Map(["a", "b"].map((zone) => [zone, { zone, region: undefined }]));
-  const measureLower = (
-    busy: Attempts,
-    healthyZone = served(0, 6e6, { key: "rare", process: "b" }),
-  ) =>
-    measure(
-      merge(
-        ...[1e6, 4e6].map((time) => served(time, time + 5e5, { key: "rare", ...failed })),
-        ...[busy, served(2e6, 6e6, { key: "busy" })],
-        healthyZone,
-      ).map((each) => ({ process: "a", ...each })),
-      { findPartition: ({ key }) => key, clientPlaces },
-      6e6,
-    ).metrics.longestOutage!.value;
-  const busyFails = served(1e6, 1.5e6, { key: "busy", ...failed });
-  t.is(measureLower(busyFails), 491);
-  // Nothing suggests a recovery if only this pair was down, or if no zone could write the partition.
-  t.is(measureLower(served(1e6, 1.5e6, { key: "busy" })), 3_491);
-  t.is(measureLower(busyFails, []), 3_491);
-});
-
 test("the upper bound leaves out the time before a stopped client restarted", (t) => {
   const attempts = around(served(2_500_000, 3_000_000, failed));
   t.is(measure(attempts, { findClientRestart: () => 2_400_000 }).outage!.maxLength, 601_000);

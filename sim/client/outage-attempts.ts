@@ -27,8 +27,6 @@ export interface Attempt {
   provenUntil: number;
   /** Another attempt, in any scope, succeeded while this one waited. */
   isOvertaken: boolean;
-  /** When a troubled partition last served this zone again, before the attempt was sent. */
-  lastRecovery: number;
 }
 
 /** Returns the attempts that overlap [start, end], in order of invocation. */
@@ -77,7 +75,6 @@ export function listAttempts(
         isWaiting,
         provenUntil: until,
         isOvertaken: false,
-        lastRecovery: 0,
       });
   }
   return attempts.filter(({ zone }) => activeZones.has(zone));

@@ -27,8 +27,6 @@ export interface Gap {
   readonly from: number;
   readonly until: number;
   readonly attempts: Attempt[];
-  /** Its scope is a pair of a zone and a partition. */
-  isOfPair?: true;
 }
 
 /** Waiting attempts without a success in their scope. Its length is a lower bound of an outage. */
@@ -77,7 +75,7 @@ export class Gaps {
     const zones = divide(this.attempts, "zone");
     const partitions = divide(this.attempts, "partition");
     const zoneGaps = zones.flatMap(split);
-    const pairGaps = zones.flatMap((zone) => splitPairs(zone, start));
+    const pairGaps = zones.flatMap((zone) => divide(zone, "partition")).flatMap(split);
     this.narrowest = [...pairGaps];
     for (const { from, until, attempts: all } of zoneGaps) {
       const attempts: Attempt[] = [];
@@ -173,23 +171,6 @@ function splitAtSuccesses(attempts: readonly Attempt[], start: number): Gap[] {
   return gaps;
 }
 
-/** Returns the gaps of one zone's pairs, and sets the `lastRecovery` of its attempts. */
-function splitPairs(zone: readonly Attempt[], start: number): Gap[] {
-  const gaps = divide(zone, "partition").flatMap((pair) => splitAtSuccesses(pair, start));
-  const recoveries = [0];
-  for (const gap of gaps) {
-    gap.isOfPair = true;
-    if (gap.attempts.some(({ isTroubled }) => isTroubled)) recoveries.push(gap.until);
-  }
-  recoveries.sort((one, other) => one - other);
-  let last = 0;
-  for (const attempt of zone) {
-    while (recoveries[last + 1]! <= attempt.from) last += 1;
-    attempt.lastRecovery = recoveries[last]!;
-  }
-  return gaps;
-}
-
 /** `longest` can be a wait that proves no outage, which the upper bound must still cover. */
 function findStalls(gaps: readonly Gap[], excluded: ReadonlySet<Attempt>) {
   const stalls = new Set<Stall>();
@@ -216,10 +197,7 @@ function splitIntoStalls(gap: Gap, excluded: ReadonlySet<Attempt>): readonly Sta
   for (const attempt of gap.attempts) {
     if (excluded.has(attempt)) continue;
     const { from, until, provenUntil, isTroubled } = attempt;
-    // A rarely written pair has probably recovered with its neighbors, without a write to show it.
-    const mayHaveRecovered = gap.isOfPair && attempt.lastRecovery > pendingUntil;
-    const continues = isTroubled && stall?.troubled.length && !mayHaveRecovered;
-    const latest = continues ? pendingUntil + maxSilence : stall?.until;
+    const latest = isTroubled && stall?.troubled.length ? pendingUntil + maxSilence : stall?.until;
     if (from > latest!) stall = undefined;
     pendingUntil = Math.max(pendingUntil, until);
     if (!attempt.isWaiting) continue;

@@ -174,6 +174,28 @@ test("a partition's recovery bounds only the outages of those that were down wit
   t.deepEqual([measureAt(2e6), measureAt(8e6)], [9_001, null]);
 });
 
+test("a silent zone does not join two outages of a partition that another zone tells apart", (t) => {
+  const clientPlaces = new Map(["a", "b"].map((zone) => [zone, { zone, region: undefined }]));
+  const fail = (process: string, time: number) =>
+    served(time, time + 5e5, { key: "rare", process, ...failed });
+  const measureLower = (failuresOfB: readonly number[], busy: Attempts = []) =>
+    measure(
+      merge(
+        ...[1e6, 4e6].map((time) => fail("a", time)),
+        ...failuresOfB.map((time) => fail("b", time)),
+        ...[0, 2e6, 5e6].map((time) => served(time, time + 5e5, { key: "rare", process: "b" })),
+        served(2e6, 3e6, { key: "busy", process: "a" }),
+        busy,
+      ),
+      { findPartition: ({ key }) => key, clientPlaces },
+      6e6,
+    ).metrics.longestOutage!.value;
+  t.is(measureLower([1e6, 4e6]), 491);
+  // Otherwise zone a alone may have been cut off from the partition all the time.
+  for (const failuresOfB of [[], [1e6], [4e6]]) t.is(measureLower(failuresOfB), 3_491);
+  t.is(measureLower([], served(1e6, 1.5e6, { key: "busy", process: "a", ...failed })), 3_491);
+});
+
 test("the upper bound leaves out the time before a stopped client restarted", (t) => {
   const attempts = around(served(2_500_000, 3_000_000, failed));
   t.is(measure(attempts, { findClientRestart: () => 2_400_000 }).outage!.maxLength, 601_000);

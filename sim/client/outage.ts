@@ -4,6 +4,7 @@
  */
 
 import type { Duration, SimTime } from "../kernel/time.ts";
+import { groupBy } from "../parts/collections/group-by.ts";
 import { listCommonStops } from "./client-stops.ts";
 import type { History, Operation, OutageScopes } from "./history.ts";
 import { type Attempt, listAttempts, minOutage } from "./outage-attempts.ts";
@@ -27,6 +28,11 @@ export interface Gap {
   readonly from: number;
   readonly until: number;
   readonly attempts: Attempt[];
+  /**
+   * In the gap of a pair: for an attempt that was sent during another zone's outage of the same
+   * partition, that zone's previous outage.
+   */
+  previousOutages?: Map<Attempt, Gap[]>;
 }
 
 /** Waiting attempts without a success in their scope. Its length is a lower bound of an outage. */
@@ -76,6 +82,7 @@ export class Gaps {
     const partitions = divide(this.attempts, "partition");
     const zoneGaps = zones.flatMap(split);
     const pairGaps = zones.flatMap((zone) => divide(zone, "partition")).flatMap(split);
+    notePreviousOutages(pairGaps);
     this.narrowest = [...pairGaps];
     for (const { from, until, attempts: all } of zoneGaps) {
       const attempts: Attempt[] = [];
@@ -171,6 +178,33 @@ function splitAtSuccesses(attempts: readonly Attempt[], start: number): Gap[] {
   return gaps;
 }
 
+/** @param pairGaps in chronological order for each pair */
+function notePreviousOutages(pairGaps: readonly Gap[]): void {
+  const troubled = pairGaps.filter(({ attempts }) => attempts.some((it) => it.isTroubled));
+  for (const gaps of groupBy(troubled, ({ attempts }) => attempts[0]!.partition).values()) {
+    const zones = [...groupBy(gaps, ({ attempts }) => attempts[0]!.zone).values()];
+    for (const own of zones)
+      for (const other of zones) if (other !== own && other.length > 1) compareZones(own, other);
+  }
+}
+
+function compareZones(own: readonly Gap[], other: readonly Gap[]): void {
+  let at = 1;
+  for (const gap of own) {
+    for (const attempt of gap.attempts) {
+      while (at < other.length - 1 && other[at]!.until <= attempt.from) at += 1;
+      if (!contains(other[at]!, attempt.from)) continue;
+      gap.previousOutages ??= new Map();
+      gap.previousOutages.set(attempt, [
+        ...(gap.previousOutages.get(attempt) ?? []),
+        other[at - 1]!,
+      ]);
+    }
+  }
+}
+
+const contains = ({ from, until }: Gap, time: number): boolean => from <= time && time < until;
+
 /** `longest` can be a wait that proves no outage, which the upper bound must still cover. */
 function findStalls(gaps: readonly Gap[], excluded: ReadonlySet<Attempt>) {
   const stalls = new Set<Stall>();
@@ -197,7 +231,10 @@ function splitIntoStalls(gap: Gap, excluded: ReadonlySet<Attempt>): readonly Sta
   for (const attempt of gap.attempts) {
     if (excluded.has(attempt)) continue;
     const { from, until, provenUntil, isTroubled } = attempt;
-    const latest = isTroubled && stall?.troubled.length ? pendingUntil + maxSilence : stall?.until;
+    // Another zone had two outages where this one sent nothing to tell them apart.
+    const isSecond = gap.previousOutages?.get(attempt)?.some((it) => contains(it, pendingUntil));
+    const continues = isTroubled && stall?.troubled.length && !isSecond;
+    const latest = continues ? pendingUntil + maxSilence : stall?.until;
     if (from > latest!) stall = undefined;
     pendingUntil = Math.max(pendingUntil, until);
     if (!attempt.isWaiting) continue;

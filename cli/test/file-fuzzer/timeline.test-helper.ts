@@ -83,11 +83,9 @@ const disableSome = (draw: Draw, entry: FileData): FileData =>
 /** The ring has two nodes in each of the zones a, b and c, and a ring delay of 3 s. */
 export function drawRingChanges(draw: Draw, file: FileData): FileData[] {
   const nodes = draw.pickSome(["storage-a-2", "storage-b", "storage-c-2"], 1, 2);
-  if (hasSystem(file, "dynamo")) return [disableSome(draw, { at: "2s", join: nodes })];
-  const drawOptions = () => ({
-    ...(draw.chance(0.4) && { streaming: false }),
-    ...(nodes.length > 1 && { every: "6s" }),
-  });
+  const pace = nodes.length > 1 && hasSystem(file, "cassandra") && { every: "6s" };
+  if (hasSystem(file, "dynamo")) return [disableSome(draw, { at: "2s", join: nodes, ...pace })];
+  const drawOptions = () => ({ ...(draw.chance(0.4) && { streaming: false }), ...pace });
   const join = { at: "2s", join: nodes, ...drawOptions() };
   const remove = { at: "14s", remove: nodes, ...drawOptions() };
   return draw.pick([[disableSome(draw, join)], [remove], [join, disableSome(draw, remove)]]);

@@ -62,7 +62,7 @@ const tableRules: Record<string, KeyRule> = {
   "table.stream": { chance: 0.15 },
   "table.ttl": { value: oneOf("until") },
   "table.regions": {
-    when: (file) => hasDynamoDb(file) && !hasPartialStream(file),
+    when: (file, { consumers }) => hasDynamoDb(file) && !hasPartialStream(file) && !consumers,
     chance: 0.33,
     value: oneOf(regions, regions, regions.slice(0, 2)),
   },

@@ -70,7 +70,7 @@ test("--from copies a named scenario, with its fingerprint [slow]", async (t) =>
     t.is(await getFingerprint(`./${file}`), original);
   }
   for (const [file, name, message] of [
-    ["other.yaml", "leader-crush", /did you mean leader-crash\?/],
+    ["other.yaml", "leader-crush", /did you mean leader-crash, /],
     ["other.yaml", "billing", /billing is written in code.+healthy-day/],
     ["other.mjs", "leader-crash", /expected new scenario FILE\.yaml/],
   ] as const) {

@@ -9,6 +9,7 @@ const releaseCommits: ReadonlyMap<string, string> = new Map([
   ["0.7.0", "11448c949"],
   ["0.8.0", "72f637f12"],
   ["0.9.0", "0b87992b4"],
+  ["0.10.0", "a6421e398"],
 ]);
 
 export interface Versioned {

@@ -3,4 +3,4 @@
  * version.
  */
 export const tool = "quorate";
-export const version = "0.10.0";
+export const version = "0.11.0";

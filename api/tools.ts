@@ -40,6 +40,7 @@ export type {
   FullCollection,
   HotKey,
   PlanCosts,
+  PlannedPeriod,
   PlannedResource,
   PlanThrottling,
   ReachedLimit,

@@ -9,7 +9,7 @@ import { toStandardCase, toStandardSystem } from "./case-names.ts";
 import { upgradeCellRun } from "./matrix-runs.ts";
 import type { Versioned } from "./releases.ts";
 import { migrateFacts } from "./results/case-result.ts";
-import { renameCheck, renameEvidence, renameUnchecked } from "./results/names.ts";
+import { hasSteadyState, renameCheck, renameEvidence, renameUnchecked } from "./results/names.ts";
 import {
   createCaseMigration,
   hasOldNames,
@@ -26,7 +26,7 @@ export function migrateSweepResults<Head extends SweepPlan & Versioned>(
   results: StoredResults<Head>,
 ): StoredResults<Head> {
   const { head, lines } = results;
-  if (!hasOldNames(head)) return results;
+  if (!hasOldNames(head) && !lines.some(hasSteadyState)) return results;
   const rename = createSettingMigration(lines);
   const renameAll = (changes: Variant["values"]) =>
     Object.fromEntries(Object.entries(changes).map(([name, value]) => rename(name, value)));

@@ -1,4 +1,4 @@
-import { checkRunSize } from "../../scenarios/engine/run-size.ts";
+import { checkRunSize, rejectLargeFile } from "../../scenarios/engine/run-size.ts";
 import { rejectUnusedPreference } from "../../scenarios/engine/runner/prepare/read-levels.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
@@ -30,6 +30,7 @@ export function validateRun(
   },
   { workload, skipsSize }: ValidationOptions = {},
 ): void {
+  withRangeErrorsAsUsage(() => rejectLargeFile(scenario));
   if (schedule === undefined) checkChanges(scenario, changes, workload);
   else validateUserSchedule(schedule, scenario, changes, workload);
   if (skipsSize) return;

@@ -10,7 +10,7 @@ import {
   shareText,
 } from "../../sim/parts/text/number-text.ts";
 import { shellQuote } from "../../sim/parts/text/shell-quote.ts";
-import { describeOverload, describeTimeout, nameReserve } from "../outcome/load-text.ts";
+import { describeOverload } from "../outcome/load-text.ts";
 import { describeThrottling, formatUnits } from "../outcome/throttling-text.ts";
 import {
   type CapacityAnswer,
@@ -18,6 +18,7 @@ import {
   getAnswerWord,
   isNo,
 } from "../results/capacity-result.ts";
+import type { Overload } from "../results/case-facts.ts";
 import type { ThrottlingFacts } from "../results/table-facts.ts";
 import { describeShortfall, formatLongTime, formatStart } from "./capacity-limit-text.ts";
 import type {
@@ -25,7 +26,6 @@ import type {
   FullCollection,
   PlanThrottling,
   ReachedLimit,
-  StreamBacklog,
 } from "./capacity-plan.ts";
 import {
   describeMissingConsumers,
@@ -40,6 +40,7 @@ import {
   describeRecordedEvents,
   listLimitingDerivedIndexes,
 } from "./recorded-metrics-text.ts";
+import { describeLateConsumer, describeStreamDelay } from "./stream-text.ts";
 
 /** The outcome of a plan in which one default is replaced by its plausible opposite. */
 export interface TestedOpposite {
@@ -82,6 +83,9 @@ export interface RunOutcome {
   readonly isThrottledBothWays?: boolean;
   /** The capacity limit that throttled the most attempts, even if their retries succeeded. */
   readonly mainLimit?: ThrottlingFacts | undefined;
+  /** The limits that a plan of the run's own period reaches. */
+  readonly limits: readonly ReachedLimit[];
+  readonly overloads?: readonly Overload[] | undefined;
 }
 
 /** @param noun distinguishes the plan's requests from those of a run in the same output */
@@ -96,7 +100,7 @@ export function formatPlanAnswer(
   const sentences = [
     ...(isCollectionFull(plan) ? [explainFullCollection(plan.fullCollection!)] : []),
     describePlanOutcome(plan, conflicts.length > 0 || isCollectionFull(plan), noun),
-    ...describeMainLimit(plan),
+    ...describeOtherPeriod(plan),
     ...describeWorstCase(plan),
     ...describeRecordedEvents(plan),
     ...conflicts,
@@ -104,7 +108,7 @@ export function formatPlanAnswer(
     ...(plan.laggingIndexes ?? []).map(
       (name) => `GSI ${name} is falling behind, and would throttle writes if the load continued.`,
     ),
-    ...describeThrottledReaders(plan),
+    ...describeStreamDelay(plan),
   ];
   const answer = composeAnswer(isServed && !isCollectionFull(plan), sentences, plan, targets);
   const deciding = opposites
@@ -115,24 +119,40 @@ export function formatPlanAnswer(
 }
 
 function describePlanOutcome(plan: CapacityPlan, hasOtherFailures: boolean, noun: string): string {
-  const { requests, throttledShare, length, caveats } = plan;
-  const limit = findFirstLimit(plan);
+  const { requests, throttledShare, length, caveats, limits } = plan;
   const total = `${countOf(Math.round(requests), noun)} in ${formatLongTime(length)}`;
-  if (isThrottled(plan, 0)) {
-    // If another limit throttles more, the next sentence names that one.
-    const cause =
-      limit &&
-      (limit === plan.limits[0] ? describeLimit(limit) : `starting ${formatStart(limit.from)}`);
-    return `${shareText(throttledShare)} of ${total} are throttled${cause ? `, ${cause}` : ""}.`;
-  }
+  const cause = describeMainLimit(limits);
+  if (isThrottled(plan, 0))
+    return `${shareText(throttledShare)} of ${total} are throttled${cause}.`;
   // A caveat can describe a failure that the plan does not count, so avoid "serves all".
   const outcome =
     caveats.length === 0 && !hasOtherFailures
       ? `The table serves all ${total}.`
       : `None of ${total} is throttled${caveats.length > 0 ? ", but read the caveats" : ""}.`;
-  const needsRetries = limit !== undefined && plan.throttledAttempts >= minThrottledCount;
-  return needsRetries ? `${outcome} Some need a retry, ${describeLimit(limit)}.` : outcome;
+  const needsRetries = plan.throttledAttempts >= minThrottledCount;
+  return needsRetries ? `${outcome} Some need a retry${cause}.` : outcome;
 }
+
+/** For example: ", starting after 5 min: table orders needs 120 WCU and has 100 provisioned". */
+function describeMainLimit(limits: readonly ReachedLimit[]): string {
+  const [main] = limits;
+  if (main === undefined) return "";
+  const first = formatStart(Math.min(...limits.map(({ from }) => from)));
+  const worst = formatStart(main.worstFrom ?? main.from);
+  return `, starting ${first}${worst === first ? "" : ` and mostly ${worst}`}: ${describeShortfall(main)}`;
+}
+
+const describeOtherPeriod = ({
+  periods,
+  length,
+  throttledShare,
+}: CapacityPlan): readonly string[] =>
+  periods
+    .filter((other) => shareText(other.throttledShare) !== shareText(throttledShare))
+    .map((other) => {
+      const period = `${other.length < length ? "In the first" : "If the load continues for"} ${formatLongTime(other.length)}`;
+      return `${period}, ${other.throttledShare > 0 ? shareText(other.throttledShare) : "none"} are throttled.`;
+    });
 
 /** The model counts fractions of requests, so a count below 0.5 is treated as zero. */
 const minThrottledCount = 0.5;
@@ -162,8 +182,8 @@ function describeWorstCase(plan: CapacityPlan): readonly string[] {
     : [];
 }
 
-export const isCollectionFull = ({ fullCollection, length }: CapacityPlan): boolean =>
-  fullCollection !== undefined && fullCollection.at <= length;
+export const isCollectionFull = ({ fullCollection, periods }: CapacityPlan): boolean =>
+  fullCollection !== undefined && fullCollection.at <= periods.at(-1)!.length;
 
 export const describeFullCollection = ({ at, limit }: FullCollection): string =>
   `the busiest partition key reaches the ${bytesText(limit)} limit of a table with an LSI ${formatStart(at)}`;
@@ -215,24 +235,29 @@ export function formatRunAnswer(
 ): CapacityAnswer {
   const { requests, throttled, failed, failureReason } = run;
   const { maxThrottled = 0 } = targets;
-  const named = throttled > 0 ? matchLimits(run, plan) : [];
+  const named = throttled > 0 ? matchLimits(run) : [];
   const sentences = throttled > 0 ? describeRunThrottling(run, named) : [];
   if (failed > 0)
     sentences.push(
       `${countText(failed)} of ${countOf(requests, "request")} were not served (${failureReason}).`,
     );
   if (sentences.length === 0) sentences.push(describeServedRun(run));
-  const isThrottledLater = (maxShare: number): boolean =>
-    plan !== undefined && plan.length > run.length && isThrottled(plan, maxShare);
-  if (isThrottledLater(0)) sentences.push(...describeOutlook(plan!, named));
+  const later = plan && selectLaterThrottling(plan, run.length);
+  if (later) sentences.push(describeOutlook(later, named));
   if (plan !== undefined) sentences.push(...describeLaterCollection(plan));
   const isServed =
     !(plan !== undefined && plan.length > run.length && isCollectionFull(plan)) &&
     failed === 0 &&
     throttled <= maxThrottled * requests &&
-    !isThrottledLater(maxThrottled);
-  return composeAnswer(isServed, sentences, plan, targets);
+    !(later && isThrottled(later, maxThrottled));
+  return composeAnswer(isServed, sentences, plan, targets, run.overloads);
 }
+
+/** Returns the plan if it throttles after the end of a run, which has itself shown the time before. */
+export const selectLaterThrottling = (plan: CapacityPlan, length: number) =>
+  plan.length > length && isThrottled(plan, 0) && plan.limits.some(({ until }) => until > length)
+    ? plan
+    : undefined;
 
 function describeServedRun({ requests, mainLimit }: RunOutcome): string {
   const served = `The table served all ${countOf(requests, "request")} of this run`;
@@ -244,15 +269,12 @@ function describeServedRun({ requests, mainLimit }: RunOutcome): string {
 }
 
 /** Returns the plan's limit for most of the run's throttling, then one for the other direction. */
-function matchLimits(run: RunOutcome, plan: CapacityPlan | undefined): readonly ReachedLimit[] {
-  const { mainLimit } = run;
-  const limits = plan?.limits.toSorted((one, other) => one.from - other.from) ?? [];
-  const reached = limits.filter(
-    ({ from, direction }) => from <= run.length && direction === (mainLimit?.access ?? direction),
-  );
+function matchLimits(run: RunOutcome): readonly ReachedLimit[] {
+  const { mainLimit, limits } = run;
+  const reached = limits.filter(({ direction }) => direction === (mainLimit?.access ?? direction));
   const main = reached.find(({ resource }) => resource === mainLimit?.resource.name) ?? reached[0];
   if (main === undefined) return [];
-  const other = plan!.limits.find(({ direction }) => direction !== main.direction);
+  const other = limits.find(({ direction }) => direction !== main.direction);
   return run.isThrottledBothWays && other !== undefined ? [main, other] : [main];
 }
 
@@ -265,15 +287,15 @@ function describeRunThrottling(run: RunOutcome, [limit, other]: readonly Reached
   const count = `${countText(throttled)} of ${countOf(run.requests, "request")} were ${words.join(" or ")}`;
   if (limit === undefined) return [`${count} with ${run.throttlingReason}.`];
   // The plan names the limit, but only the run knows when its own throttling began.
-  const sentence = `${count}, ${describeLimit({ ...limit, from: run.firstThrottledAfter ?? limit.from })}.`;
+  const start = formatStart(run.firstThrottledAfter ?? limit.from);
   return [
-    sentence,
+    `${count}, starting ${start}: ${describeShortfall(limit)}.`,
     ...describeLaterCapacity(run, limit),
     ...(other === undefined ? [] : [`In addition, ${describeShortfall(other)}.`]),
   ];
 }
 
-/** The plan has only the value that a limit had when throttling started. */
+/** The plan has only one value of a limit. */
 function describeLaterCapacity({ mainLimit }: RunOutcome, named: ReachedLimit): string[] {
   if (mainLimit?.laterCapacity === undefined) return [];
   const { limit, resource, laterCapacity } = mainLimit;
@@ -283,38 +305,20 @@ function describeLaterCapacity({ mainLimit }: RunOutcome, named: ReachedLimit): 
 }
 
 /** Describes the throttling of a plan that continues beyond the run. */
-function describeOutlook(plan: CapacityPlan, named: readonly ReachedLimit[]): readonly string[] {
-  const share = `${shareText(plan.throttledShare)} of requests are throttled in ${formatLongTime(plan.length)}`;
-  if (named.length > 0)
-    return [`If the load continues, ${share}.`, ...describeMainLimit(plan, named)];
-  const limit = findFirstLimit(plan);
-  const lastsToTheEnd = plan.limits.some(({ until }) => until >= 0.99 * plan.length);
-  const opening = lastsToTheEnd ? "This load cannot last:" : "If the load continues,";
-  return [
-    `${opening} ${share}${limit ? `, ${describeLimit(limit)}` : ""}.`,
-    ...describeMainLimit(plan),
-  ];
-}
-
-const findFirstLimit = ({ limits }: CapacityPlan): ReachedLimit | undefined =>
-  limits.toSorted((one, other) => one.from - other.from)[0];
-
-/** Names the limit that throttles the most, unless it has been named already. */
-function describeMainLimit(
-  plan: CapacityPlan,
-  named: readonly (ReachedLimit | undefined)[] = [findFirstLimit(plan)],
-): readonly string[] {
-  const [main] = plan.limits;
-  if (main === undefined || named.includes(main)) return [];
-  return [`The main limit is reached ${formatStart(main.from)}: ${describeShortfall(main)}.`];
+function describeOutlook(plan: CapacityPlan, named: readonly ReachedLimit[]): string {
+  const { throttledShare, length, limits, finalOverloads = [] } = plan;
+  const cannotLast = named.length === 0 && finalOverloads.some((each) => each.throttledShare);
+  const isNamed = named.map(describeShortfall).includes(describeShortfall(limits[0]!));
+  const cause = isNamed ? "" : describeMainLimit(limits);
+  return `${cannotLast ? "This load cannot last:" : "If the load continues,"} ${shareText(throttledShare)} of requests are throttled in ${formatLongTime(length)}${cause}.`;
 }
 
 export const isThrottled = (plan: PlanThrottling, maxShare: number): boolean =>
   plan.throttledRequests >= minThrottledCount && plan.throttledShare > maxShare;
 
-/** Returns an overload that would miss the throttling target if the load went on. */
-export const findFinalOverload = (plan: CapacityPlan, { maxThrottled = 0 }: CapacityTargets) =>
-  plan.finalOverloads?.find(({ demand, supply }) => 1 - supply / demand > maxThrottled);
+/** Returns an overload whose steady state misses the throttling target. */
+export const findThrottlingOverload = (plan: CapacityPlan, { maxThrottled = 0 }: CapacityTargets) =>
+  plan.finalOverloads?.find(({ throttledShare = 0 }) => throttledShare > maxThrottled);
 
 /**
  * Lists the input that the plan leaves out, and that could make it miss a target which it meets.
@@ -332,47 +336,40 @@ export function listUnmodeled(
     ((isServed && isThrottled(complete, targets.maxThrottled ?? 0)) ||
       (exceedsMaxCost(complete, targets) && !exceedsMaxCost(plan, targets)) ||
       (complete.consumerFallsBehind && plan.stream?.fallsBehindAt === undefined));
-  const hidden = isServed && findFinalOverload(plan, targets);
-  return [
-    ...unmodeled,
-    ...(linesMatter ? [describeSkippedCount(complete.lines)] : []),
-    ...(hidden
-      ? [`the time after ${nameReserve(hidden)} is spent (${describeOverload(hidden)})`]
-      : []),
-  ];
+  return [...unmodeled, ...(linesMatter ? [describeSkippedCount(complete.lines)] : [])];
 }
 
 export const describePlacementRisk = (share: number): string =>
   `Throttling depends on which keys share a partition: about ${Math.round(100 * share)}% of the possible placements overload one at the peak rate, until it splits.`;
 
-export function describeLateConsumer(stream: StreamBacklog): string {
-  const { consumer, fallsBehindAt = 0, catchesUp, expired, discarded = 0 } = stream;
-  const lost = Math.max(expired, discarded);
-  const loss = lost > 0 ? ` It loses ${countOf(lost, "record")} that wait too long.` : "";
-  const { exceededTimeout } = stream.worstShard ?? {};
-  const problem = exceededTimeout
-    ? describeTimeout(exceededTimeout)
-    : `falls behind ${formatStart(fallsBehindAt)}${catchesUp ? "" : " and does not catch up"}`;
-  return `The stream consumer ${consumer ? `${consumer} ` : ""}${problem}.${loss}`;
-}
-
-export const describeThrottledReaders = ({ stream }: CapacityPlan): readonly string[] =>
-  stream?.readerWait === undefined
-    ? []
-    : [
-        `The stream has too many readers, so they are throttled and wait about ${formatLongTime(stream.readerWait)} for their turn.`,
-      ];
-
+/** @param overloads those of the plan, and those that only a run shows */
 function composeAnswer(
-  isServed: boolean,
-  sentences: readonly string[],
+  meetsTarget: boolean,
+  outcome: readonly string[],
   plan: CapacityPlan | undefined,
   targets: CapacityTargets,
+  overloads = plan?.finalOverloads ?? [],
 ): CapacityAnswer {
   if (plan?.missingConsumers) {
-    const ofTable = composeAnswer(isServed, sentences, omitUnknownStream(plan), targets);
+    const ofTable = composeAnswer(
+      meetsTarget,
+      outcome,
+      omitUnknownStream(plan),
+      targets,
+      overloads,
+    );
     return qualifyAnswer(ofTable, describeMissingConsumers(plan.missingConsumers));
   }
+  // The plan's stream has a sentence of its own.
+  const overload = overloads.find(
+    ({ kind, throttledShare = 1 }) =>
+      !(plan && kind === "consumer") && throttledShare > (targets.maxThrottled ?? 0),
+  );
+  const isServed = meetsTarget && overload === undefined;
+  const sentences =
+    meetsTarget && overload
+      ? [...outcome, `This load cannot last: ${describeOverload(overload)}.`]
+      : outcome;
   const fallsBehindAt = plan?.stream?.fallsBehindAt;
   const isTooExpensive = plan !== undefined && exceedsMaxCost(plan, targets);
   const isYes = isServed && fallsBehindAt === undefined && !isTooExpensive;
@@ -403,7 +400,3 @@ function composeAnswer(
   if (gaps.length === 0) return answer;
   return qualifyAnswer(answer, describeUnmodeled(gaps), plan.isTableUnresolved || needsCost);
 }
-
-/** For example: "starting after 5 min: table orders needs 120 WCU and has 100 provisioned". */
-const describeLimit = (limit: ReachedLimit): string =>
-  `starting ${formatStart(limit.from)}: ${describeShortfall(limit)}`;

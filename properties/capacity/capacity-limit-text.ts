@@ -4,7 +4,7 @@ import { countText, plainText } from "../../sim/parts/text/number-text.ts";
 import type { ReachedLimit } from "./capacity-plan.ts";
 
 export function describeShortfall(reached: ReachedLimit): string {
-  const { resource, resourceKind, direction, kind, key } = reached;
+  const { resource, resourceKind, direction, kind, key, scalingMaximum } = reached;
   const name = `${resourceKind === "gsi" ? "GSI" : "table"} ${resource}`;
   const unit = direction === "read" ? "RCU" : "WCU";
   const needs = `needs ${plainText(reached.demand)} ${unit}`;
@@ -19,7 +19,10 @@ export function describeShortfall(reached: ReachedLimit): string {
   }
   switch (kind) {
     case "provisioned":
-      return `${name} ${needs} and has ${limit} provisioned`;
+      if (scalingMaximum === undefined) return `${name} ${needs} and has ${limit} provisioned`;
+      if (reached.limit >= scalingMaximum)
+        return `${name} ${needs}, and auto scaling stops at its maximum of ${limit}`;
+      return `${name} ${needs} and has ${limit} provisioned, because auto scaling is too slow${reached.demand > scalingMaximum ? `, and its maximum is ${plainText(scalingMaximum)}` : ""}`;
     case "partition":
       return `${key === undefined ? "one partition" : `the partition that holds ${key}`} in ${name} ${needs}, and a partition serves ${limit}`;
     case "previous-peak":
@@ -30,6 +33,9 @@ export function describeShortfall(reached: ReachedLimit): string {
       return `${name} ${needs}, and the per-table quota is ${limit}`;
   }
 }
+
+export const describeReachedLimit = (limit: ReachedLimit): string =>
+  `${limit.reason}, first at ${formatLongTime(limit.from)} and last at ${formatLongTime(limit.until)}: ${describeShortfall(limit)}`;
 
 export const formatStart = (at: number): string =>
   at < 1_000_000 ? "immediately" : `after ${formatLongTime(at)}`;

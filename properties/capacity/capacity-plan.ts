@@ -7,7 +7,10 @@ export interface CapacityPlan {
   readonly table: string;
   readonly mode: "on-demand" | "provisioned";
   readonly seed: number;
+  /** The length of the period that throttles most, which the requests, limits and resources describe. */
   readonly length: number;
+  /** The stated period of the load, followed by a day if the load does not end. */
+  readonly periods: readonly PlannedPeriod[];
   /** Set if the rate has an end of its own, as in `2500/s:5min`. */
   readonly isJob?: true;
   /** The requests that the application sent, without retries. */
@@ -21,8 +24,8 @@ export interface CapacityPlan {
   /** The transactions that are canceled because another one is writing the same item. */
   readonly conflictedRequests?: number;
   /**
-   * Dollars for the first month of the requested traffic in steady state, in the table's own
-   * capacity mode.
+   * Dollars for the first month of the requested traffic, in the table's own capacity mode. The
+   * month repeats the stated period or, unless the load ends, a day if that is longer.
    */
   readonly monthlyCost: number;
   /** The same with the storage of month 12. Absent if that costs less than a cent more. */
@@ -48,9 +51,9 @@ export interface CapacityPlan {
   readonly hotKeys: readonly HotKey[];
   /** The share of key placements that overload a partition. Absent if nearly all or none do. */
   readonly placementRisk?: number;
-  /** The GSIs whose backlog is growing at the end, but has not yet throttled the table. */
+  /** The GSIs whose backlog is growing when the load ends, but has not yet throttled the table. */
   readonly laggingIndexes?: readonly string[];
-  /** Absent if the table has no stream consumer. */
+  /** Covers the longest period. Absent if the table has no stream consumer. */
   readonly stream?: StreamBacklog;
   /** The throttle events in the metrics, with the most first. Absent for any other workload. */
   readonly recordedThrottling?: readonly RecordedThrottling[];
@@ -69,7 +72,7 @@ export interface CapacityPlan {
   readonly caveats: readonly string[];
   /** The parts of the input that the plan leaves out. They make a Yes an unknown answer. */
   readonly unmodeled?: readonly string[];
-  /** The overloads at the end of a load that may go on. */
+  /** The resources that cannot sustain the load's lasting rate. */
   readonly finalOverloads?: readonly Overload[];
   /** Present if a request log has skipped lines, unless they are in `unmodeled`. */
   readonly withSkippedLines?: SkippedLinesOutcome;
@@ -83,6 +86,11 @@ export interface CapacityPlan {
   readonly missingConsumers?: readonly string[];
   /** Set if a partition can be busy enough for the placement of keys to matter. */
   readonly dependsOnSeed?: true;
+}
+
+export interface PlannedPeriod extends Pick<CapacityPlan, "length" | "window" | "throttledShare"> {
+  /** The highest age of an unprocessed stream record. */
+  readonly streamWait?: number;
 }
 
 /** The outcome if each skipped line of a log is an average request. If it fails, a Yes is unknown. */
@@ -119,9 +127,13 @@ export interface ReachedLimit {
   readonly kind: "provisioned" | "partition" | "previous-peak" | "maximum" | "quota";
   /** The partition key, if one key causes most of the load on a throttled partition. */
   readonly key?: string;
-  /** The limit and the demand on it, in units per second, when throttling starts. */
+  /** The limit and the demand on it, in units per second, in the period that it throttles most. */
   readonly limit: number;
   readonly demand: number;
+  /** When that period starts, unless it is the first. */
+  readonly worstFrom?: number;
+  /** The most that auto scaling can provision. Absent without auto scaling. */
+  readonly scalingMaximum?: number;
   /** What AWS has measured instead of the documented `limit`, for eventually consistent reads. */
   readonly measuredLimit?: number;
   /** Set if single requests of this many units exhaust the units that the token bucket holds. */
@@ -209,10 +221,12 @@ export interface StreamBacklog {
   readonly discarded?: number;
   /** When a consumer starts to fall behind for good, or so far that it loses records. */
   readonly fallsBehindAt?: number;
-  /** The records per second that the most overloaded shard gets and sustains at the end. */
+  /** The records per second that the most overloaded shard gets and sustains. */
   readonly worstShard?: Pick<Overload, "demand" | "supply" | "exceededTimeout">;
   /** That consumer has no growing backlog at the end. */
   readonly catchesUp?: true;
+  /** When the longest backlog of a consumer that catches up starts, and ends if the plan shows that. */
+  readonly delay?: { readonly from: number; readonly until?: number };
   /** Its name, if the table has several. */
   readonly consumer?: string;
 }

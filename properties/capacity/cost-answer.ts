@@ -87,6 +87,7 @@ const minOccurrenceCost = 0.1;
 /** A short workload with a varying rate or an end, such as a launch or an import, may happen only once. */
 function describeRepetition({
   length,
+  periods,
   isJob,
   resources,
   bill,
@@ -97,7 +98,10 @@ function describeRepetition({
       peakRequested > (minPeakToMean * 1e6 * requestedUnits) / length,
   );
   const runDollars = bill.run[mode === "on-demand" ? "onDemand" : "provisioned"];
-  return (varies || isJob) && length < day && runDollars >= minOccurrenceCost
+  return (varies || isJob) &&
+    periods.length === 1 &&
+    length < day &&
+    runDollars >= minOccurrenceCost
     ? [
         `The monthly cost assumes that this workload repeats. A single occurrence costs ${dollarText(runDollars)}.`,
       ]

@@ -1,10 +1,11 @@
 /** Checks `--max-throttled` and `--max-cost` as expectations, with one result for each. */
 
 import { dollarText, noBreak, shareText } from "../../sim/parts/text/number-text.ts";
+import { describeOverload } from "../outcome/load-text.ts";
 import type { CapacityAnswer, CapacityTargets } from "../results/capacity-result.ts";
 import type { PropertyResult } from "../results/run-result.ts";
 import type { Verdict } from "../results/verdict.ts";
-import { listUnmodeled } from "./capacity-answer.ts";
+import { findThrottlingOverload, listUnmodeled } from "./capacity-answer.ts";
 import { formatLongTime } from "./capacity-limit-text.ts";
 import type { CapacityPlan } from "./capacity-plan.ts";
 import { missesMaxCost, missesMaxThrottled } from "./capacity-verdict.ts";
@@ -45,6 +46,15 @@ export function checkLimits(
   return { missesTargets, ...(limits.length > 0 && { limits }) };
 }
 
+/** Lists what could make a plan miss a target that it meets. See `listUnmodeled` for `isServed`. */
+export function listLimitGaps(plan: CapacityPlan, targets: CapacityTargets, isServed: boolean) {
+  const overload = isServed && findThrottlingOverload(plan, targets);
+  return [
+    ...listUnmodeled(plan, targets, isServed),
+    ...(overload ? [`the steady state, in which ${describeOverload(overload)}`] : []),
+  ];
+}
+
 function measureThrottling(
   targets: CapacityTargets,
   share: number | undefined,
@@ -69,7 +79,7 @@ function measureThrottling(
     limit,
     measured,
     isMissed,
-    gaps: plan ? listUnmodeled(plan, { maxThrottled }, !isMissed) : [],
+    gaps: plan ? listLimitGaps(plan, { maxThrottled }, !isMissed) : [],
   };
 }
 
@@ -95,7 +105,7 @@ function measureCost(
     gaps: [
       // Further throttling is the concern of its own limit, if it has one.
       ...(plan
-        ? listUnmodeled(plan, targets, targets.maxThrottled === undefined && !isUnthrottled)
+        ? listLimitGaps(plan, targets, targets.maxThrottled === undefined && !isUnthrottled)
         : []),
       ...(plan && isCostUnknown(plan, targets) ? plan.missingCosts! : []),
     ],

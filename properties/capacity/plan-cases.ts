@@ -3,7 +3,7 @@
 import { dollarText, shareText } from "../../sim/parts/text/number-text.ts";
 import { type CaseAnswer, mergeAnswers } from "../outcome/case-answers.ts";
 import { capitalize } from "../outcome/findings.ts";
-import { describeOverload } from "../outcome/load-text.ts";
+import { describeOverload, labelOverload } from "../outcome/load-text.ts";
 import type { Scorecard } from "../outcome/scorecard.ts";
 import {
   type CapacityTargets,
@@ -14,21 +14,19 @@ import {
 } from "../results/capacity-result.ts";
 import {
   describeFullCollection,
-  describeLateConsumer,
-  describeThrottledReaders,
   formatPlanAnswer,
   isCollectionFull,
   isThrottled,
 } from "./capacity-answer.ts";
 import { describeShortfall, formatLongTime } from "./capacity-limit-text.ts";
-import type { CapacityPlan, StreamBacklog } from "./capacity-plan.ts";
+import type { CapacityPlan, PlannedPeriod, StreamBacklog } from "./capacity-plan.ts";
 import { missesTargets, omitUnknownStream } from "./capacity-verdict.ts";
 import { exceedsMaxCost } from "./cost-answer.ts";
+import { describeLateConsumer, describeStreamDelay } from "./stream-text.ts";
 
 export interface PlannedCase {
   readonly name: string;
-  /** One for each period, with the shortest first. */
-  readonly plans: readonly CapacityPlan[];
+  readonly plan: CapacityPlan;
 }
 
 export interface UnplannedCase {
@@ -61,16 +59,6 @@ export function findWorstPlan<Each extends { readonly plan: CapacityPlan }>(
   )[0]!;
 }
 
-/** A case's answer is that of its worse period. */
-export const answerPlannedCase = ({ plans }: PlannedCase, targets: CapacityTargets) =>
-  formatPlanAnswer(
-    findWorstPlan(
-      plans.map((plan) => ({ plan })),
-      targets,
-    ).plan,
-    targets,
-  );
-
 export const describeUnplanned = ({ reason }: UnplannedCase): string =>
   `Unknown. ${capitalize(reason)}.`;
 
@@ -81,51 +69,57 @@ export const summarizeCases = (
 ): CaseSummary => ({
   answers: mergeAnswers(
     cases.map((each) =>
-      "plans" in each
+      "plan" in each
         ? describeCase(each, targets)
         : { name: each.name, tone: "unknown", text: describeUnplanned(each) },
     ),
   ),
-  table: tabulateCases(cases.filter((each) => "plans" in each)),
+  table: tabulateCases(cases.filter((each) => "plan" in each)),
   heading: `Details of the worst case, ${worstName}`,
 });
 
-function describeCase(planned: PlannedCase, targets: CapacityTargets): CaseAnswer {
-  const { name, plans } = planned;
-  const answer = answerPlannedCase(planned, targets);
+function describeCase({ name, plan }: PlannedCase, targets: CapacityTargets): CaseAnswer {
+  const answer = formatPlanAnswer(plan, targets);
   const word = `${getAnswerWord(answer)}.`;
   if (answer.isUnknown) {
     // An unknown answer starts with its reason.
     const [reason] = getExplanation(answer).split(/(?<=\.) (?=[A-Z\d])/);
     return { name, tone: "unknown", text: `${word} ${reason}` };
   }
-  const collection = plans.find(isCollectionFull)?.fullCollection;
-  const stream = plans
-    .map(omitUnknownStream)
-    .findLast((plan) => plan.stream?.fallsBehindAt !== undefined)?.stream;
+  const { stream } = omitUnknownStream(plan);
   const problems = [
-    collection && `Inserts fail, because ${describeFullCollection(collection)}.`,
-    describeThrottling(plans),
-    stream && describeConsumer(stream),
-    plans.some((plan) => exceedsMaxCost(plan, targets)) &&
+    isCollectionFull(plan) &&
+      `Inserts fail, because ${describeFullCollection(plan.fullCollection!)}.`,
+    describeThrottling(plan),
+    stream?.fallsBehindAt !== undefined && describeConsumer(stream),
+    exceedsMaxCost(plan, targets) &&
       `Serving this load costs more than the limit of ${dollarText(targets.maxCost!)} per month.`,
-    ...describeThrottledReaders(plans.at(-1)!),
+    ...describeStreamDelay(plan),
   ].filter(Boolean);
-  const periods = plans.map(({ length }) => formatLongTime(length)).join(" or in ");
-  const text = problems.join(" ") || `No request is throttled in ${periods}.`;
-  const isMissed = plans.some((plan) => missesTargets(targets, plan.throttledShare, plan));
+  const text = problems.join(" ") || `No request is throttled in ${formatLongTime(plan.length)}.`;
+  const isMissed = missesTargets(targets, plan.throttledShare, plan);
   const tone = isMissed ? "bad" : isNo(answer) || problems.length > 0 ? "degraded" : "good";
   return { name, tone, text: `${word} ${text}` };
 }
 
-function describeThrottling(plans: readonly CapacityPlan[]): string | undefined {
-  const throttled = plans.findLast((plan) => isThrottled(plan, 0));
-  if (throttled === undefined) return undefined;
-  const shares = plans.map(
+/** A shorter period is left out if it agrees with the longest. */
+const selectPeriods = ({ periods }: CapacityPlan) =>
+  periods.filter(
+    (it, at) =>
+      !periods[at + 1] ||
+      shareText(it.throttledShare) !== shareText(periods[at + 1]!.throttledShare),
+  );
+
+function describeThrottling(plan: CapacityPlan): string | undefined {
+  if (!isThrottled(plan, 0)) {
+    const overload = plan.finalOverloads?.find(({ kind }) => kind !== "consumer");
+    return overload && `${capitalize(labelOverload(overload))}.`;
+  }
+  const shares = selectPeriods(plan).map(
     ({ throttledShare, length }, at) =>
       `${shareText(throttledShare)}${at === 0 ? " of requests are throttled" : ""} in ${formatLongTime(length)}`,
   );
-  const [limit] = throttled.limits;
+  const [limit] = plan.limits;
   return `${shares.join(" and ")}${limit ? `: ${describeShortfall(limit)}` : ""}.`;
 }
 
@@ -139,38 +133,25 @@ function describeConsumer(stream: StreamBacklog): string {
   return `${capitalize(describeOverload({ ...consumer, ...stream.worstShard }))}.`;
 }
 
-/** A case whose load has an end has no figures for the day. */
-const day = 86_400_000_000;
-
 function tabulateCases(cases: readonly PlannedCase[]): Scorecard {
-  const lengths = [...new Set(cases.flatMap(({ plans }) => plans.map(({ length }) => length)))];
-  const forEachPeriod = (
-    name: (period: string) => string,
-    format: (plan: CapacityPlan) => string | undefined,
-  ) =>
-    lengths
-      .toSorted((one, other) => one - other)
-      .map((length) => ({
-        heading: name(formatLongTime(length)),
-        texts: cases.map(({ plans }) => plans.filter((it) => it.length === length).map(format)[0]),
-      }));
-  const formatCost = ({ monthlyCost }: CapacityPlan) => dollarText(monthlyCost);
-  // A month is priced as repetitions of the period, so a spike weighs more in a shorter one.
-  const isCostOfDay = cases.every(
-    ({ plans }) => plans.at(-1)!.length >= day && new Set(plans.map(formatCost)).size === 1,
+  const lengths = new Set(
+    cases.flatMap(({ plan }) => selectPeriods(plan).map(({ length }) => length)),
   );
+  const forEachPeriod = (name: string, format: (period: PlannedPeriod) => string | undefined) =>
+    [...lengths]
+      .sort((one, other) => one - other)
+      .map((length) => ({
+        heading: `${name} in ${formatLongTime(length)}`,
+        texts: cases.map(
+          ({ plan }) => plan.periods.filter((it) => it.length === length).map(format)[0],
+        ),
+      }));
   const columns = [
-    ...forEachPeriod(
-      (period) => `Throttled in ${period}`,
-      ({ throttledShare }) => shareText(throttledShare),
-    ),
-    ...forEachPeriod(
-      (period) => `Stream wait in ${period}`,
-      ({ stream }) => (stream ? formatLongTime(stream.maxAge) : undefined),
+    ...forEachPeriod("Throttled", ({ throttledShare }) => shareText(throttledShare)),
+    ...forEachPeriod("Stream wait", ({ streamWait }) =>
+      streamWait === undefined ? undefined : formatLongTime(streamWait),
     ).filter(({ texts }) => texts.some((text) => text && text !== formatLongTime(0))),
-    ...(isCostOfDay
-      ? [{ heading: "Cost per month", texts: cases.map(({ plans }) => formatCost(plans[0]!)) }]
-      : forEachPeriod((period) => `Cost per month if ${period} repeats`, formatCost)),
+    { heading: "Cost per month", texts: cases.map(({ plan }) => dollarText(plan.monthlyCost)) },
   ];
   return {
     subject: "Case",

@@ -52,14 +52,9 @@ export function summarizeMatrix(
     : missing > 0
       ? `the results lack ${countOf(missing, "run")}.`
       : `${required.length > 0 ? survival : ""}no check failed in ${countOf(runs.length, "run")}.${qualifySurvival(runs, columns.length > 1)}`;
-  const temporaryPasses = (verdict === "holds" ? runs : []).flatMap(({ cell, evidence }) =>
-    (evidence?.unchecked ?? [])
-      .filter(({ steadyState }) => steadyState)
-      .map((each) => (columns.length > 1 ? { ...each, scope: `"${cell.column}"` } : each)),
-  );
   return {
     verdict,
-    sentence: sentence + describeUnchecked([...listUndecided(plan, runs), ...temporaryPasses]),
+    sentence: sentence + describeUnchecked(listUndecided(plan, runs)),
     outcome: describeOutcome(cells, name, missing),
     columns,
     cells,

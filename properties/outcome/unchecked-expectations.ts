@@ -1,77 +1,14 @@
 /** Finds the user's expectations that no run decided, and words them for every verdict. */
 
 import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
-import type { Duration } from "../../sim/kernel/time.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
-import { formatDuration } from "../../sim/parts/text/duration-text.ts";
-import type { Overload } from "../results/case-facts.ts";
 import { getCaseLabel } from "../results/lead.ts";
 import type { CaseResult } from "../results/run-result.ts";
 import type { SeedEvidence } from "../results/study-result.ts";
-import type { UncheckedExpectation, Verdict } from "../results/verdict.ts";
-import { describeOverload, explainOverload, nameReserve } from "./load-text.ts";
+import type { UncheckedExpectation } from "../results/verdict.ts";
 
 /** Returns sentences that each start with a space, to follow the text of a verdict. */
-export const describeUnchecked = (unchecked: readonly UncheckedExpectation[] = []): string =>
-  describeSkipped(unchecked.filter(({ steadyState }) => !steadyState)) +
-  describeTemporaryPasses(unchecked.filter(({ steadyState }) => steadyState));
-
-/** Describes each metric once, by the case that needs the longest run, so that its duration breaks all. */
-function describeTemporaryPasses(limits: readonly UncheckedExpectation[]): string {
-  const byMetric = groupBy(
-    limits.toSorted(compareExamples),
-    ({ steadyState: it }) => `${it!.metric} ${it!.duration === undefined}`,
-  );
-  const examples = Array.from(byMetric.values(), (group) => {
-    const { label, reason, scope, steadyState } = group.at(-1)!;
-    const others = new Set(group.map((each) => each.scope)).size - 1;
-    const place = scope ? ` for ${scope}${others > 0 ? ` (and ${others} more)` : ""}` : "";
-    const { duration = 0 } = steadyState!;
-    return {
-      label,
-      duration,
-      ending: `${duration ? "cannot" : "may not"} last${place}: ${reason}.`,
-    };
-  });
-  return Array.from(
-    groupBy(examples, ({ ending }) => ending),
-    ([ending, group]) => {
-      const labels = joinWithAnd(group.map(({ label }) => `"${label}"`));
-      const duration = Math.max(...group.map((each) => each.duration));
-      const [subject, object] =
-        group.length === 1 ? [`limit ${labels} was`, "it"] : [`limits ${labels} were`, "them"];
-      return ` The ${subject} met, but ${ending}${duration ? ` ${advise(duration, object)}.` : ""}`;
-    },
-  ).join("");
-}
-
-const jobAdvice =
-  "If the load ends, make it a finite job by giving its last rate a duration, as in 30/s:20s";
-
-const advise = (duration: number, object: string): string =>
-  `A duration of ${formatDuration(duration as Duration)} would break ${object}. ${jobAdvice}`;
-
-export const explainHiddenOverload = (overload: Overload): string =>
-  `it was met only through ${nameReserve(overload)}: ${describeOverload(overload)}. Use a longer duration to see whether it lasts. ${jobAdvice}`;
-
-export const explainTenantOverload = (overload: Overload): string =>
-  `it was met, but the load cannot last: ${explainOverload(overload)}. Use a longer duration to see how this affects the tenant. If the load ends, give its tenant an end, as in until: 20s`;
-
-/** The reason for the verdict "unknown" of a limit that cannot last. */
-export const explainTemporaryPass = ({ reason, steadyState }: UncheckedExpectation): string =>
-  `it was met, but cannot last: ${reason}. ${advise(steadyState!.duration!, "it")}`;
-
-/** In a single run, the result of a limit that cannot last already has the explanation. */
-export const omitUndecided = (
-  unchecked: readonly UncheckedExpectation[] = [],
-  results: readonly { readonly name: string; readonly verdict: Verdict }[],
-): readonly UncheckedExpectation[] =>
-  unchecked.filter(
-    ({ name, steadyState }) =>
-      !steadyState?.duration || !results.some((it) => it.name === name && it.verdict === "unknown"),
-  );
-
-function describeSkipped(unchecked: readonly UncheckedExpectation[]): string {
+export function describeUnchecked(unchecked: readonly UncheckedExpectation[] = []): string {
   const endings = Array.from(
     groupBy(unchecked, ({ label, reason }) => `${label}\n${reason}`).values(),
     (group) => {
@@ -107,7 +44,7 @@ const omitScope = ({ scope: _, ...entry }: UncheckedExpectation): UncheckedExpec
 export function describeUncheckedInRun(cases: readonly CaseResult[]): string {
   const rows = cases.flatMap(({ properties }) => properties);
   return describeUnchecked(
-    omitUndecided(listUncheckedByCase(cases), rows).map((each) =>
+    listUncheckedByCase(cases).map((each) =>
       each.isOmitted || rows.some(({ name }) => name === each.name) ? each : omitScope(each),
     ),
   );
@@ -165,8 +102,7 @@ export class UncheckedTotals {
         .filter((each) =>
           each.example.isOmitted
             ? each.runs === runs
-            : each.example.steadyState ||
-              each.runsWithCheck === (checks.get(each.example.name) ?? 0),
+            : each.runsWithCheck === (checks.get(each.example.name) ?? 0),
         )
         .map(({ example, runs: skippedRuns }) => {
           const hasRun = points.some(
@@ -195,18 +131,13 @@ export class UncheckedTotals {
   }
 }
 
-/** The draws of a property can each have another limit on the same metric. */
-const identify = ({ name, scope, isOmitted, steadyState }: UncheckedExpectation): string =>
-  JSON.stringify([steadyState?.metric ?? name, scope, isOmitted]);
+const identify = ({ name, scope, isOmitted }: UncheckedExpectation): string =>
+  JSON.stringify([name, scope, isOmitted]);
 
 function compareExamples(one: UncheckedExpectation, other: UncheckedExpectation): number {
-  const getDuration = (it: UncheckedExpectation) => it.steadyState?.duration ?? Number.MAX_VALUE;
   const getText = ({ needsEvidence, reason, label }: UncheckedExpectation) =>
     `${needsEvidence ? 0 : 1}${reason}\n${label}`;
-  return (
-    getDuration(one) - getDuration(other) ||
-    Number(getText(one) > getText(other)) - Number(getText(one) < getText(other))
-  );
+  return Number(getText(one) > getText(other)) - Number(getText(one) < getText(other));
 }
 
 const listSorted = <Value>(map: ReadonlyMap<string, Value>): Value[] =>

@@ -209,4 +209,6 @@ export interface BilledCapacity extends UnitRates {
    * that their busiest minutes would need. "both": the tables use a mix of both modes.
    */
   readonly basis: "bought" | "needed" | "both";
+  /** Set if auto scaling or an update changes the capacity. */
+  readonly isMean?: true;
 }

@@ -83,7 +83,7 @@ export function describeRunAnswer(result: RunResult, hasTables = false): PageAns
       capacity
         ? unchecked
         : explainVerdict(hasRows ? { ...result, checkSummary: unchecked } : result),
-    // The tables say which checks failed, but not which ones were skipped or may not last.
+    // The tables say which checks failed, but not which ones were skipped.
     broken: () => (hasTables ? unchecked : `${describeVerdict(result)}: ${result.sentence}`),
     unknown: () => `${describeVerdict(result)}: ${result.sentence}`,
   }

@@ -10,7 +10,7 @@ import { type HtmlColumn, renderHtmlTable } from "../layout/table.ts";
 import { type Markup, markup } from "../text/escape.ts";
 
 /** Renders the cost of the workload. Returns undefined if no case is billed by usage. */
-export function renderBillSection(bills: Bills): Markup | undefined {
+export function renderBillSection(bills: Bills, id = "bill"): Markup | undefined {
   if (bills.cases.length === 0) return undefined;
   const several = bills.cases.length > 1;
   const tables = bills.cases.map(
@@ -18,7 +18,7 @@ export function renderBillSection(bills: Bills): Markup | undefined {
       markup`${several && markup`<h3 class="sub">${bill.case}</h3>`}${renderBillTable(bill)}${renderNote(describeBillCapacity(bill))}`,
   );
   return renderDisclosure(
-    "bill",
+    id,
     "The bill",
     "What does this workload cost?",
     [tables, renderNote(describeBillPrices(bills))],

@@ -1,5 +1,6 @@
 /** Requested, consumed and provisioned capacity over time, under CloudWatch's metric names. */
 
+import { describeReachedLimit } from "../../properties/capacity/capacity-limit-text.ts";
 import type { CapacityPlan, PlannedResource } from "../../properties/capacity/capacity-plan.ts";
 import { countText, plainText } from "../../sim/parts/text/number-text.ts";
 import { findMax, sum } from "../statistics/collections.ts";
@@ -9,8 +10,12 @@ import { renderChart } from "../viewer/figure.ts";
 import { chooseScaleMax, seriesLooks, toSteps } from "../viewer/series.ts";
 import { formatOffset, groupWindows, type Interval } from "./windows.ts";
 
-/** The first chart is that of the limit which the answer names. */
-export function renderCapacityPanel(plan: CapacityPlan): Markup {
+/**
+ * The first chart is that of the limit which the answer names.
+ *
+ * @param prefix keeps the IDs of several cases apart
+ */
+export function renderCapacityPanel(plan: CapacityPlan, prefix: string): Markup {
   const [firstLimit] = plan.limits;
   const isLimiting = ({ kind, name }: PlannedResource): boolean =>
     kind === firstLimit?.resourceKind && name === firstLimit.resource;
@@ -26,10 +31,11 @@ export function renderCapacityPanel(plan: CapacityPlan): Markup {
     const growth = partitions.end === partitions.start ? "" : `${countText(partitions.start)} to `;
     const partitionText = `${growth}${countText(partitions.end)} partition${partitions.end === 1 ? "" : "s"}`;
     return markup`<h3 class="sub">${kind === "gsi" ? "GSI" : "Table"} ${name} <span class="small soft">· ${partitionText}</span></h3>
-${directions.map((direction) => renderDirection(plan, resource, direction))}`;
+${directions.map((direction) => renderDirection(plan, resource, direction, prefix))}`;
   });
-  return markup`<section id="capacity"><h2>Capacity over time</h2>
-${figures}<p class="small soft note">Times count from the start of the workload. CloudWatch reports consumed capacity as a sum per period, so divide its values by the period to compare them.</p></section>
+  const limits = plan.limits.map((each) => markup`<li>${describeReachedLimit(each)}</li>`);
+  return markup`<section id="${prefix}capacity"><h2>Capacity over time</h2>
+${figures}${limits.length > 0 && markup`<h3 class="sub">Limits reached</h3><ul class="small">${limits}</ul>`}<p class="small soft note">Times count from the start of the workload. CloudWatch reports consumed capacity as a sum per period, so divide its values by the period to compare them.</p></section>
 `;
 }
 
@@ -87,6 +93,7 @@ function renderDirection(
   plan: CapacityPlan,
   resource: PlannedResource,
   direction: "Read" | "Write",
+  prefix: string,
 ): Markup {
   const series = direction === "Read" ? resource.read : resource.write;
   const { peakRequested, requestedUnits, consumedUnits, provisioned, throttleEvents } = series;
@@ -97,7 +104,8 @@ function renderDirection(
       ` Up to ${plainText(findMax(provisioned))} ${unit} are provisioned and unused.`;
     return markup`<p class="small soft note"><b>${direction}s:</b> none.${unused}</p>`;
   }
-  return renderChart(buildCapacityChart(plan, resource, direction), undefined, {
+  const chart = buildCapacityChart(plan, resource, direction);
+  return renderChart({ ...chart, id: prefix + chart.id }, undefined, {
     isStatic: true,
     caption: markup`<b>${direction}s.</b> The busiest minute requests ${plainText(peakRequested)} ${unit}. ${countText(consumedUnits)} of ${countText(requestedUnits)} requested units are consumed, with ${countText(sum(throttleEvents))} ${direction}ThrottleEvents.`,
   });

@@ -1,7 +1,6 @@
 /** Renders the result of `quorate plan` as a single HTML file that opens from disk. */
 
 import {
-  describeLateConsumer,
   formatPlanAnswer,
   isThrottled,
   type TestedOpposite,
@@ -9,8 +8,8 @@ import {
 import { formatLongTime } from "../../properties/capacity/capacity-limit-text.ts";
 import type { CapacityPlan, StreamBacklog } from "../../properties/capacity/capacity-plan.ts";
 import { describeMissingConsumers } from "../../properties/capacity/capacity-verdict.ts";
-import type { CaseSummary } from "../../properties/capacity/plan-cases.ts";
-import type { Bills } from "../../properties/results/bills.ts";
+import type { CaseSummary, PlannedCase } from "../../properties/capacity/plan-cases.ts";
+import { describeLateConsumer } from "../../properties/capacity/stream-text.ts";
 import {
   type CapacityTargets,
   getAnswerWord,
@@ -24,7 +23,7 @@ import { renderAnswer, renderPageHeader } from "../layout/page-header.ts";
 import { renderScorecard } from "../layout/scorecard-table.ts";
 import { type HtmlColumn, renderHtmlTable } from "../layout/table.ts";
 import { capitalizeFirst } from "../layout/verdict-badge.ts";
-import { renderBillSection, renderBillTable } from "../panels/bill.ts";
+import { renderBillSection } from "../panels/bill.ts";
 import { renderPanel } from "../panels/figure.ts";
 import { findMax } from "../statistics/collections.ts";
 import { type Markup, markup } from "../text/escape.ts";
@@ -44,13 +43,13 @@ export interface PlanAlternative {
 
 export interface PlanPageOptions {
   readonly command: string;
+  readonly question?: string | undefined;
   /** Present if there are several cases, of which the plan is the worst. */
   readonly caseSummary?: CaseSummary | undefined;
+  readonly otherCases?: readonly PlannedCase[] | undefined;
   /** The `run` command that shows the worst moment in full detail. */
   readonly worstMomentCommand?: string | undefined;
   readonly targets?: CapacityTargets | undefined;
-  /** The Region, price dates and free tier that are named under the bill. */
-  readonly pricing?: Omit<Bills, "cases"> | undefined;
   readonly alternatives?: readonly PlanAlternative[] | undefined;
   /** The results of plans that each replace one assumption with its opposite. */
   readonly opposites?: readonly TestedOpposite[] | undefined;
@@ -60,11 +59,11 @@ export interface PlanPageOptions {
   readonly warnings?: readonly string[] | undefined;
 }
 
-const formatQuestion = ({ table }: CapacityPlan): string =>
-  `Can ${table} handle this workload, and what does it cost?`;
+const formatQuestion = ({ table }: CapacityPlan, { question }: PlanPageOptions): string =>
+  question ?? `Can ${table} handle this workload, and what does it cost?`;
 
 export function renderPlan(plan: CapacityPlan, options: PlanPageOptions): string {
-  return renderChartPage(formatQuestion(plan), renderPlanContent(plan, options)).markup;
+  return renderChartPage(formatQuestion(plan, options), renderPlanContent(plan, options)).markup;
 }
 
 export function renderPlanContent(plan: CapacityPlan, options: PlanPageOptions): Markup {
@@ -72,8 +71,10 @@ export function renderPlanContent(plan: CapacityPlan, options: PlanPageOptions):
   // Throttling is never shown as good, even if retries hide it or the target allows it.
   // The count of attempts is an expected value, so less than 0.5 rounds to none.
   const isUnthrottled =
-    plan.throttledAttempts < 0.5 && !isThrottled(plan, 0) && !plan.stream?.readerWait;
-  const { warnings = [], caseSummary: cases } = options;
+    plan.throttledAttempts < 0.5 &&
+    !isThrottled(plan, 0) &&
+    !(plan.stream?.readerWait ?? plan.stream?.delay);
+  const { warnings = [], caseSummary: cases, otherCases = [] } = options;
   const isCertain = warnings.length === 0 && !options.opposites?.some((each) => each.changesAnswer);
   const isDegraded = isNo(answer) || (answer.isYes && !isUnthrottled);
   const tone = isDegraded ? "degraded" : answer.isYes && isCertain ? "good" : "unknown";
@@ -82,12 +83,29 @@ export function renderPlanContent(plan: CapacityPlan, options: PlanPageOptions):
   const header = renderPageHeader({
     command: "plan",
     subject: plan.table,
-    question: formatQuestion(plan),
+    question: formatQuestion(plan, options),
     answer: cases ? { tone, label, caseAnswers: cases.answers } : own,
   });
   return markup`<div class="plan">${header}${cases && markup`<div id="cases">${renderScorecard(cases.table)}</div><section id="worst-case"><h2>${cases.heading}</h2>${renderAnswer(own)}</section>`}
-${renderCapacityPanel(plan)}${renderHotKeys(plan)}${plan.stream && renderStreamPanel(plan, plan.stream)}${renderBill(plan, options.pricing)}${renderAlternatives(plan, options)}${renderAssumptions(plan, options)}
+${renderFigures(plan, "")}${renderAlternatives(plan, options)}${renderAssumptions(plan, options)}${otherCases.map((each, at) => renderOtherCase(each, `case-${at + 2}-`, options))}
 ${renderCommand(options.command, "reproduces this plan")}<footer>The plan counts requests per partition and time step. It does not check consistency or measure latency. The same version, seed and options reproduce this page.</footer></div>`;
+}
+
+function renderFigures(plan: CapacityPlan, prefix: string): Markup {
+  const { table, bill, usage, pricing, stream } = plan;
+  const { throttled, attempts, untold } = usage;
+  const bills = { ...pricing, cases: [{ case: table, ...bill, throttled, attempts, untold }] };
+  return markup`${renderCapacityPanel(plan, prefix)}${renderHotKeys(plan, prefix)}${stream && renderStreamPanel(plan, stream, prefix)}${renderBillSection(bills, `${prefix}bill`)}`;
+}
+
+function renderOtherCase(
+  { name, plan }: PlannedCase,
+  prefix: string,
+  { targets }: PlanPageOptions,
+) {
+  const { sentence } = formatPlanAnswer(plan, targets);
+  return markup`<section id="${prefix}details"><h2>Details of the case ${name}</h2><p class="answer">${sentence}</p></section>
+${renderFigures(plan, prefix)}`;
 }
 
 const renderCommand = (command: string, purpose: string): Markup =>
@@ -97,7 +115,7 @@ const renderCommand = (command: string, purpose: string): Markup =>
 const renderTable = <Row>(rows: readonly Row[], columns: readonly HtmlColumn<Row>[]): Markup =>
   markup`<div class="wide" tabindex="0">${renderHtmlTable({ columns, rows })}</div>`;
 
-function renderHotKeys({ hotKeys, assumptions }: CapacityPlan): Markup {
+function renderHotKeys({ hotKeys, assumptions }: CapacityPlan, prefix: string): Markup {
   const assumedKeysNote = assumptions.some(({ flag }) => flag === "--keys")
     ? " These keys are assumed, so they say nothing about yours. Describe yours with --keys."
     : "";
@@ -106,7 +124,7 @@ function renderHotKeys({ hotKeys, assumptions }: CapacityPlan): Markup {
       ? "No partition key stands out in this workload."
       : `The busiest partition keys, compared with the throughput of one partition.${assumedKeysNote}`;
   const unit = (direction: string): string => (direction === "read" ? "RCU" : "WCU");
-  return renderPanel("hot-keys", "Hot keys", lede, [
+  return renderPanel(`${prefix}hot-keys`, "Hot keys", lede, [
     hotKeys.length > 0 &&
       renderTable(hotKeys, [
         { head: "Partition key", cell: ({ key }) => markup`<code>${key}</code>` },
@@ -125,18 +143,6 @@ function renderHotKeys({ hotKeys, assumptions }: CapacityPlan): Markup {
         },
       ]),
   ]);
-}
-
-function renderBill(
-  { table, bill, usage }: CapacityPlan,
-  pricing: PlanPageOptions["pricing"],
-): Markup | undefined {
-  const { throttled, attempts, untold } = usage;
-  const tableBill = { case: table, ...bill, throttled, attempts, untold };
-  if (pricing === undefined) {
-    return markup`<section id="bill"><h2>The bill</h2>${renderBillTable(tableBill)}</section>`;
-  }
-  return renderBillSection({ ...pricing, cases: [tableBill] });
 }
 
 function renderAlternatives(plan: CapacityPlan, { alternatives = [] }: PlanPageOptions): Markup {
@@ -205,26 +211,27 @@ function renderAssumptions(
   );
 }
 
-function renderStreamPanel(plan: CapacityPlan, stream: StreamBacklog): Markup {
-  const { records, backlog, maxAge, fallsBehindAt } = stream;
+function renderStreamPanel(plan: CapacityPlan, stream: StreamBacklog, prefix: string): Markup {
+  const { records, backlog, maxAge, fallsBehindAt, delay } = stream;
+  const period = plan.periods.at(-1)!;
   const outcome =
-    fallsBehindAt === undefined
+    (fallsBehindAt ?? delay) === undefined
       ? "The consumer keeps up with the stream."
       : describeLateConsumer(stream);
   const summary = `The stream receives ${countOf(Math.round(records), "record")}. The highest IteratorAge is ${formatLongTime(maxAge)}.`;
-  const intervals = groupWindows(plan, backlog.length);
+  const intervals = groupWindows(period, backlog.length);
   const values = intervals.map(({ slice }) => findMax(slice(backlog)));
   const name = "Unprocessed records";
   const series = [{ ...seriesLooks.backlog, name, ...toSteps(values, intervals[0]?.until ?? 0) }];
   const chart: Chart = {
-    id: "stream-backlog",
+    id: `${prefix}stream-backlog`,
     title: `${name} over time`,
-    span: { from: 0, until: plan.length },
+    span: { from: 0, until: period.length },
     rows: [{ kind: "series", label: name, unit: "records", series }],
   };
   const figure = renderChart(chart, undefined, { isStatic: true, caption: summary });
   return renderPanel(
-    "stream",
+    `${prefix}stream`,
     "Stream backlog",
     plan.missingConsumers ? describeMissingConsumers(plan.missingConsumers) : outcome,
     [figure],

@@ -42,26 +42,21 @@ function listRows(run: CheckedRun, each: CaseResult): readonly ExpectationRow[] 
   const group = run.cases.length > 1 ? getCaseLabel(run, each) : undefined;
   const unchecked = each.evidence?.unchecked ?? [];
   const checked = listChecks(run, each).map((check): ExpectationRow => {
-    const { steadyState } = unchecked.find((it) => it.name === check.name) ?? {};
-    const isMet = steadyState && check.verdict === "holds";
-    const outlook = isMet ? `, but ${steadyState.duration ? "cannot" : "may not"} last` : "";
     const row = createExpectationRow(check, each, getCheckLabel(check, run.lead), group);
-    return { ...row, result: row.result + outlook, isGuarantee: !isOwn(check) };
+    return { ...row, isGuarantee: !isOwn(check) };
   });
-  const skipped = unchecked
-    .filter(({ steadyState }) => !steadyState)
-    .map(
-      ({ label, scope, isOmitted }): ExpectationRow => ({
-        group,
-        expectation: (isOmitted && scope ? `${scope}: ` : "") + label,
-        result: "not checked",
-        verdict: "unknown",
-      }),
-    );
+  const skipped = unchecked.map(
+    ({ label, scope, isOmitted }): ExpectationRow => ({
+      group,
+      expectation: (isOmitted && scope ? `${scope}: ` : "") + label,
+      result: "not checked",
+      verdict: "unknown",
+    }),
+  );
   return [...checked, ...skipped];
 }
 
-/** The `verdict:` line already says why an expectation was not checked or may not last. */
+/** The `verdict:` line already says why an expectation was not checked. */
 export function listExpectationNotes(run: CheckedRun): readonly LabeledLine[] {
   if (!hasTable(run, false)) return [];
   const notes = run.cases.flatMap((each) =>

@@ -34,7 +34,7 @@ export function summarizeSweep(view: SweepView): string {
     return `All checks passed ${scope}, but ${quoteCheckLabel(idle[0]!.property, idle[0]!.label)} was expected to fail in a control run and never did.`;
   }
   return view.emptyReason === undefined
-    ? `All checks ${view.evidence?.unchecked?.some((each) => !each.steadyState) ? "that ran " : ""}passed ${scope}.`
+    ? `All checks ${view.evidence?.unchecked?.length ? "that ran " : ""}passed ${scope}.`
     : `Too little was tested: ${view.emptyReason}`;
 }
 

@@ -1,9 +1,6 @@
 /** The sentences that qualify capacity advice. */
 
-import {
-  describeLateConsumer,
-  describePlacementRisk,
-} from "../../properties/capacity/capacity-answer.ts";
+import { describePlacementRisk } from "../../properties/capacity/capacity-answer.ts";
 import {
   describeShortfall,
   formatLongTime,
@@ -14,6 +11,7 @@ import type {
   ReachedLimit,
 } from "../../properties/capacity/capacity-plan.ts";
 import { describeFreeTier, listCostWarnings } from "../../properties/capacity/cost-answer.ts";
+import { describeLateConsumer } from "../../properties/capacity/stream-text.ts";
 import { toShownFlag } from "../../sim/parts/text/flag-name.ts";
 import { bytesText, countText, dollarText } from "../../sim/parts/text/number-text.ts";
 import { listInputWarnings } from "../capacity/input-warnings.ts";
@@ -41,7 +39,7 @@ export function describeConsumer(
     const outlook =
       recommended && !recommended.consumerFallsBehind
         ? "It keeps up with the recommended configuration."
-        : `This advice does not fix that, so the answer of a plan stays No. ${remedy}`;
+        : `This advice does not fix that. ${remedy}`;
     return [`${describeLateConsumer(current.plan.stream!)} ${outlook}`];
   }
   if (recommended?.consumerFallsBehind)

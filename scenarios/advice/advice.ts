@@ -136,7 +136,7 @@ export function adviseOnCapacity(options: AdviceOptions): CapacityAdvice {
   return adviseOnCase(options, () => true);
 }
 
-/** @param allows whether these flags also suit the scenario's other cases and periods */
+/** @param allows whether these flags also suit the scenario's other cases */
 export function adviseOnCase(
   options: AdviceOptions,
   allows: (load: WorkloadFlagValues) => boolean,

@@ -5,7 +5,6 @@
  */
 
 import {
-  findFinalOverload,
   formatPlanAnswer,
   type TestedOpposite,
 } from "../../properties/capacity/capacity-answer.ts";
@@ -66,9 +65,7 @@ export function testOppositeAssumptions(
       plan.recordedThrottling?.some(({ cause }) => cause === "partition");
     const throttling = isRecorded ? plan : oppositePlan;
     const { throttledShare } = throttling;
-    // An overload that burst capacity only hides does not turn a No into a Yes.
-    const isHidden = !isYes && findFinalOverload(throttling, targets) !== undefined;
-    const changesAnswer = !isHidden && isNo(formatPlanAnswer(throttling, targets)) === isYes;
+    const changesAnswer = isNo(formatPlanAnswer(throttling, targets)) === isYes;
     const changesCost =
       differs(monthlyCost, plan.monthlyCost) ||
       differs(month12Cost ?? monthlyCost, plan.month12Cost ?? plan.monthlyCost);
@@ -285,23 +282,22 @@ function opposeConstantKeys({ workload }: PlanInput): Opposite[] {
 }
 
 function opposeStart(
-  { table, metrics, log, ending }: PlanInput,
+  { table, metrics, log }: PlanInput,
   { limits, resources }: CapacityPlan,
 ): Opposite[] {
   const assumption = "--start";
   const [isScaled, isThrottled] = [hasAutoScaling(table), limits.length > 0];
   // A table whose traffic was recorded is not new.
   const isRecorded = (metrics ?? log) !== undefined;
-  const savesBurst = isRecorded || ending === "job" || ending === "endless";
   const exceedsCapacity = resources
     .flatMap(({ read, write }) => [read, write])
     .some(({ requested, provisioned }) => provisioned?.some((units, at) => requested[at]! > units));
   const opposites: Opposite[] = [];
-  if (isThrottled && !(isScaled && savesBurst)) {
+  if (isThrottled && !isScaled) {
     const condition = "the table starts with full burst capacity";
     opposites.push({ assumption, condition, load: { start: "in-service" } });
   }
-  if (!isRecorded && (isScaled || (savesBurst && exceedsCapacity && !isThrottled))) {
+  if (!isRecorded && (isScaled || (exceedsCapacity && !isThrottled))) {
     const condition = isScaled
       ? "auto scaling starts at its minimum"
       : "the table starts without burst capacity";

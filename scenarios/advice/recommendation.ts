@@ -14,6 +14,7 @@ import { gradeThrottling, listApplicationChanges, switchTableClass } from "./sea
 import { growth, planHiddenPeak, planMoreTraffic, planMovedPeak } from "./traffic-variations.ts";
 import {
   type Change,
+  combineChanges,
   fillsCollection,
   getCost,
   getMeanCost,
@@ -37,7 +38,7 @@ export interface Recommendation {
 /** The acceptable share of key placements in which shards overload a partition together. */
 const maxPlacementRisk = 0.1;
 
-/** @param isAllowed whether a configuration also suits the scenario's other cases and periods */
+/** @param isAllowed whether a configuration also suits the scenario's other cases */
 export function recommend(
   runner: TrialRunner,
   onSkipped: OnSkipped,
@@ -77,9 +78,19 @@ export function recommend(
       return isCheaper ? stressRunner.run(otherClass) : trial;
     })
     .sort(compare);
+  const application = [sharding, ...listApplicationChanges(runner)].find(
+    (change) =>
+      change && Object.entries(change.flags).every(([it, text]) => best!.flags[it] === text),
+  );
+  // A change to the application gives the table another workload, which gets the ordinary search.
+  const sized =
+    application && recommend(runner.withChange(application), onSkipped, isAllowed).trial;
+  const isCheaper = sized && !sized.changesApplication && getMeanCost(sized) < getMeanCost(best!);
   return {
     stressRunner,
-    trial: dropNeedlessWarming(stressRunner, best!),
+    trial: isCheaper
+      ? stressRunner.run(isCurrent(sized) ? application : combineChanges(application, sized))
+      : dropNeedlessWarming(stressRunner, best!),
     onDemand: onDemandTrials.findLast(({ changesApplication }) => !changesApplication)!,
     objections,
   };

@@ -45,6 +45,8 @@ export interface TrialRunner {
   run(change: Change): Trial;
   /** True if the answer to each plan is Yes, apart from what no capacity setting is to blame for. */
   meetsTarget(trial: Trial): boolean;
+  /** Returns a runner whose current configuration already has this change. */
+  withChange(change: Change): TrialRunner;
   /** Returns a runner whose trials must also meet the target under these variations. */
   withVariations(planners: readonly Planner[]): TrialRunner;
 }
@@ -106,19 +108,24 @@ export function createTrialRunner(
       run,
       meetsTarget: ({ plans }) =>
         plans.every((plan, at) =>
-          isAcceptable(plan, maxThrottled, {
+          // A variation moves the peak, so its end does not show the lasting rate.
+          isAcceptable(at === 0 ? plan : { ...plan, finalOverloads: [] }, maxThrottled, {
             mustBeCertain: isCurrentYes && at === 0,
             wasLate: hasLateConsumer(plan) && hasLateConsumer(run(noChange).plans[at]!),
           }),
         ),
+      withChange: ({ flags }) =>
+        createTrialRunner({ ...options, load: applyFlags(load, flags) }, { maxThrottled, onTrial }),
       withVariations,
     };
   };
   return withVariations([]);
 }
 
-export const hasLateConsumer = ({ stream }: CapacityPlan): boolean =>
-  stream?.fallsBehindAt !== undefined;
+/** A workload is only a sample, so it counts if a consumer catches up only after its end. */
+export const hasLateConsumer = ({ stream, periods }: CapacityPlan): boolean =>
+  stream?.fallsBehindAt !== undefined ||
+  (stream?.delay !== undefined && (stream.delay.until ?? Infinity) > periods.at(-1)!.length);
 
 /**
  * Returns whether the answer of `plan` is Yes. A consumer that `wasLate` before the change does not
@@ -129,12 +136,10 @@ export function isAcceptable(
   maxThrottled: number,
   { wasLate, mustBeCertain = false }: { wasLate: boolean; mustBeCertain?: boolean },
 ): boolean {
-  const { stream, missingConsumers, unmodeled, finalOverloads, withSkippedLines, ...rest } = plan;
-  const checked = {
-    ...(mustBeCertain ? omitUnknownStream(plan) : rest),
-    ...(stream && !wasLate && { stream }),
-  };
-  return formatPlanAnswer(checked, { maxThrottled }).isYes;
+  const { stream, missingConsumers, unmodeled, withSkippedLines, ...rest } = plan;
+  const checked = mustBeCertain ? omitUnknownStream(plan) : rest;
+  const keepsUp = wasLate || !hasLateConsumer(plan);
+  return keepsUp && formatPlanAnswer(checked, { maxThrottled }).isYes;
 }
 
 const noChange: Change = { what: "current configuration", flags: {} };

@@ -8,9 +8,10 @@ import type { QueueTotals, Trajectory } from "./plan/trajectory.ts";
 
 export interface LastingLoad {
   readonly trajectory: Trajectory;
-  /** One plan for each stream consumer. */
-  readonly streams: readonly Trajectory[];
   readonly shortages: readonly Shortage[];
+  /** False if `trajectory` does not continue the load that causes them, as for a recording. */
+  readonly isPlanned: boolean;
+  readonly hasWorkers: boolean;
   /** The reads that the plan leaves out, but that count toward the shares of a run. */
   readonly readBacksPerWrite: number;
   /** The share of the planned writes that a run sends only after a successful read. */
@@ -32,30 +33,28 @@ export function forecastMetric(
   name: string,
   run: LongerRun,
 ): number | undefined {
-  const { trajectory, streams } = load;
+  const { trajectory, shortages } = load;
   const { length, harmTime, harmFactor } = run;
   const { read, write, all } = countRequests(load, run);
   const activeTime = length - (load.tenant?.from ?? 0);
-  const getHarm = (source: Trajectory, values: readonly number[]) =>
-    harmFactor * source.getValue(values, harmTime);
+  const getHarm = (values: readonly number[]) => harmFactor * trajectory.getValue(values, harmTime);
   // The factor applies both to the waits and to the share of the entries that wait.
   const toLag = (queues: readonly Queue[], quantile: number) => () =>
-    1e6 * harmFactor * estimateLag(queues, harmTime, 1 - (1 - quantile) / harmFactor);
-  const indexes = trajectory.indexes.map((totals) => ({ trajectory, totals, laggingShare: 1 }));
-  const consumers = streams.map((each) => ({
-    trajectory: each,
-    totals: each.stream,
-    laggingShare: each.laggingShare,
-  }));
-  const stuck = streams.filter(({ worstShard }) => worstShard?.supply === 0);
-  const getStreamAge = (sources = streams) =>
-    1e6 * Math.max(...sources.map((it) => getHarm(it, it.streamAge)));
+    1e6 * harmFactor * estimateLag(trajectory, queues, harmTime, 1 - (1 - quantile) / harmFactor);
+  const indexes = trajectory.indexes.map((totals) => ({ totals, laggingShare: 1 }));
+  const consumers = trajectory.streams.map((totals, at) => {
+    const { consumer, supply } = shortages.find((it) => it.consumer?.position === at) ?? {};
+    return { totals, laggingShare: consumer?.laggingShare ?? 0, isStuck: supply === 0 };
+  });
+  const stuck = consumers.filter(({ isStuck }) => isStuck);
+  const getStreamAge = (sources = consumers) =>
+    1e6 * Math.max(...sources.map(({ totals }) => getHarm(totals.age)));
   const formulas: Partial<Record<MetricName, () => number>> = {
     requestsThrottled: () => Math.floor(all.failed),
     requestsRejected: () => Math.floor(all.failed),
     throttled: () => Math.floor(all.throttled),
     writeAttemptsRejected: () => Math.floor(write.throttled),
-    throttledByGsi: () => Math.floor(getHarm(trajectory, trajectory.throttledByGsi)),
+    throttledByGsi: () => Math.floor(getHarm(trajectory.throttledByGsi)),
     throttledShare: () => all.throttled / (all.throttled + all.served),
     throttledRequestShare: () => all.failed / (all.failed + all.served),
     requestsServed: () => all.served / (all.failed + all.served),
@@ -72,16 +71,16 @@ export function forecastMetric(
     indexLagP50: toLag(indexes, 0.5),
     indexLagP99: toLag(indexes, 0.99),
     indexLagMax: toLag(indexes, 1),
-    indexBacklogMax: () => Math.floor(getHarm(trajectory, trajectory.longestIndexQueue)),
+    indexBacklogMax: () => Math.floor(getHarm(trajectory.longestIndexQueue)),
     streamLagP50: toLag(consumers, 0.5),
     streamLagP99: toLag(consumers, 0.99),
     streamLagMax: getStreamAge,
     streamRecordsDiscarded: () =>
-      Math.floor(sumBy(streams, (it) => getHarm(it, it.streamDiscarded))),
+      Math.floor(sumBy(consumers, ({ totals }) => getHarm(totals.discarded))),
     // These are measured after the run has let the consumers catch up, which a stuck one cannot.
     ...(stuck.length > 0 && {
       streamBacklogAgeAtEnd: () => getStreamAge(stuck),
-      streamBacklogAtEnd: () => Math.floor(sumBy(stuck, (it) => getHarm(it, it.stream.backlog))),
+      streamBacklogAtEnd: () => Math.floor(sumBy(stuck, ({ totals }) => getHarm(totals.backlog))),
     }),
   };
   return formulas[name as MetricName]?.();
@@ -149,7 +148,6 @@ export function computeSustainedShare(load: LastingLoad): number {
 }
 
 interface Queue {
-  readonly trajectory: Trajectory;
   readonly totals: QueueTotals;
   /** The share of the arrivals that join the backlog. The others are processed at once. */
   readonly laggingShare: number;
@@ -158,8 +156,13 @@ interface Queue {
 const samplesPerQueue = 200;
 
 /** Returns a quantile of the waits in first-in, first-out queues. A pending wait counts until `end`. */
-function estimateLag(queues: readonly Queue[], end: number, quantile: number): number {
-  const waits = queues.flatMap(({ trajectory, totals, laggingShare }) => {
+function estimateLag(
+  trajectory: Trajectory,
+  queues: readonly Queue[],
+  end: number,
+  quantile: number,
+) {
+  const waits = queues.flatMap(({ totals, laggingShare }) => {
     const arrived = totals.arrived.map((count) => count * laggingShare);
     const processed = arrived.map((count, at) => count - totals.backlog[at]!);
     const total = trajectory.getValue(totals.arrived, end);

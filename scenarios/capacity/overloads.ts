@@ -1,121 +1,102 @@
-/** Finds what could not sustain the final load of a case, by planning a day of it. */
+/** Lists the resources that cannot sustain the lasting rate of a run's load. */
 
-import type { CaseFacts, Overload } from "../../properties/results/case-facts.ts";
 import { splitMetricName } from "../../properties/results/metric-records/metric-prefixes.ts";
+import type { CaseResult } from "../../properties/results/run-result.ts";
 import { getIncrementWeight, type Mix } from "../../sim/client/workload/mix.ts";
+import { isRecorded } from "../../sim/client/workload/workload.ts";
 import type { CapacityOptions, CaseDemand, Outlook } from "../engine/case-demand.ts";
 import { onePartitionPeaks } from "../engine/runner/prepare/previous-peak.ts";
-import { continueLastRate, planOnce } from "./case-plan.ts";
+import { planOnce } from "./case-plan.ts";
 import { forecastLimit } from "./limit-forecast.ts";
+import { defineCaseLoad, hasWorkers, measureWorkers, startsAlikeIfLonger } from "./load.ts";
 import { computeSustainedShare, type LastingLoad } from "./metric-forecast.ts";
-import { findDemandEnding, findObstacle } from "./plan/demand.ts";
-import { selectShortages } from "./plan/shortages.ts";
-import { readsRanges } from "./plan/starting-capacity.ts";
+import { findObstacle } from "./plan/demand.ts";
+import { roundRate } from "./plan/limits.ts";
+import { type Shortage, toOverload } from "./plan/shortages.ts";
 
-/** Returns undefined if nothing is overloaded, or if no plan can tell. */
-export function findOverloads(demand: CaseDemand, options: CapacityOptions): Outlook | undefined {
-  if (options.workload || findDemandEnding(demand) !== "endless" || fitsOnePartition(demand))
-    return undefined;
-  const continued = continueLastRate(omitReadBacks(demand));
-  const { plan, trajectory } = planOnce(continued, options);
-  if (plan instanceof Error || plan.isTableUnresolved || plan.length <= demand.length)
-    return undefined;
-  const workloads = demand.groups.flatMap(({ workload }) => ("mix" in workload ? workload : []));
-  // Each consumer has its own plan, so that an overload can name it.
-  const { consumers, reader } = demand.table;
-  const ofConsumers = (
-    consumers && (consumers.length > 0 || !reader)
-      ? consumers.map((each) => ({
-          ...planOnce(continued, options, each),
-          suffix: ` ${each.name}`,
-        }))
-      : [{ plan, trajectory, suffix: "" }]
-  ).filter((each) => each.plan instanceof Error || !each.plan.missingConsumers);
-  const streams = ofConsumers.map((each) => each.trajectory);
-  const shards = ofConsumers.flatMap(({ trajectory: { worstShard }, suffix }) =>
-    worstShard ? { ...worstShard, resource: worstShard.resource + suffix } : [],
+/** Returns undefined if the load ends, or if nothing is overloaded. */
+export function findOverloads(
+  demand: CaseDemand,
+  result: CaseResult,
+  options: CapacityOptions,
+): Outlook | undefined {
+  const isRecording = options.workload !== undefined && isRecorded(options.workload);
+  const { lastingWindow } = defineCaseLoad(demand);
+  if ((lastingWindow === undefined && !isRecording) || fitsOnePartition(demand)) return undefined;
+  const measured = measureWorkers(demand, result);
+  const planned = omitReadBacks(measured);
+  const { plan, trajectory } = planOnce(planned, options);
+  const ofPlan = plan instanceof Error || plan.isTableUnresolved ? [] : trajectory.shortages;
+  const isCounted =
+    !(plan instanceof Error) && (isRecording || !measured.groups.some(findObstacle));
+  const observed = (isCounted ? [] : listServedExcess(demand, result, lastingWindow)).filter(
+    ({ unit }) => !ofPlan.some((each) => each.unit === unit),
   );
-  const shortages = [
-    ...trajectory.shortages.filter(({ unit }) => !workloads.some(readsRanges) || unit !== "RCU"),
-    ...selectShortages(shards),
-  ];
+  const shortages = [...ofPlan, ...observed];
   if (shortages.length === 0) return undefined;
+  const workloads = demand.groups.flatMap(({ workload }) => ("mix" in workload ? workload : []));
   const load: LastingLoad = {
     trajectory,
-    streams,
     shortages,
+    isPlanned: !isRecording && observed.length === 0,
+    hasWorkers: hasWorkers(demand.groups),
     readBacksPerWrite: workloads.some(({ readBack }) => readBack) ? 1 : 0,
     dependentWriteShare: Math.max(0, ...workloads.map(({ mix }) => computeIncrementShare(mix))),
   };
+  // Workers that the run has already slowed down can go on.
+  const hasSlowedDown = ({ kind, unit }: Shortage) =>
+    load.hasWorkers &&
+    kind === "table" &&
+    result.facts.throttling?.some(
+      (it) => it.isUnfinished && (it.access === "read") === (unit === "RCU"),
+    );
   return {
-    overloads: shortages.map(({ requestRate: _, isOfPartition: __, ...overload }) =>
-      overload.throttlesAt === undefined
-        ? overload
-        : { ...overload, throttledShare: computeSustainedShare(load) },
-    ),
+    overloads: shortages
+      .filter((each) => !hasSlowedDown(each))
+      .map((each) =>
+        each.throttlesAt !== undefined && load.isPlanned
+          ? { ...toOverload(each), throttledShare: computeSustainedShare(load) }
+          : toOverload(each),
+      ),
     forecastLimit({ metric, isBrokenBy, tenant, isSpared }) {
-      const group = continued.groups.find((each) => tenant !== undefined && each.tenant === tenant);
-      if (group === undefined) return forecastLimit(load, demand.length, metric, isBrokenBy);
-      const own = planOnce({ ...continued, groups: [group] }, options);
-      const restricted =
-        own.plan instanceof Error
-          ? load
-          : { ...load, tenant: { trajectory: own.trajectory, from: group.from / 1e6 } };
-      const forecast = forecastLimit(
-        restricted,
-        demand.length,
-        splitMetricName(metric)[1],
-        isBrokenBy,
-      );
-      if (forecast?.duration === undefined) return forecast;
-      const usesOtherPartitions =
-        isSpared && shortages.every((it) => it.isOfPartition || it.throttlesAt === undefined);
-      // The forecast is the tenant's worst case, so its duration might not break the limit.
-      return { overload: forecast.overload, isUndecided: !usesOtherPartitions };
+      const group = planned.groups.find((each) => tenant !== undefined && each.tenant === tenant);
+      if (group === undefined) {
+        const runLength = startsAlikeIfLonger(demand) ? demand.length : undefined;
+        return forecastLimit(load, metric, isBrokenBy, runLength);
+      }
+      // A tenant that the run never throttled, while it throttled others, uses other partitions.
+      if (isSpared && shortages.every((it) => it.isOfPartition || !it.throttledShare))
+        return undefined;
+      const own = planOnce({ ...planned, groups: [group] }, options);
+      const ofTenant = !(own.plan instanceof Error) && {
+        tenant: { trajectory: own.trajectory, from: group.from / 1e6 },
+      };
+      // The forecast is the tenant's worst case, so no duration is sure to break the limit.
+      return forecastLimit({ ...load, ...ofTenant }, splitMetricName(metric)[1], isBrokenBy);
     },
   };
 }
 
-/** Lists the demand above the capacity that the run served, and that `findOverloads` cannot report. */
-export function findHiddenOverloads(
-  demand: CaseDemand,
-  options: CapacityOptions,
-  { bursts = [], throttling = [], requests }: CaseFacts,
-): readonly Overload[] {
-  const ending = options.workload ? "open" : findDemandEnding(demand);
-  // The requests of a shrunk run are a finite job too.
-  const isScripted = !options.workload && !demand.groups.some(({ workload }) => "mix" in workload);
-  if (ending === "job" || isScripted || demand.table.isImplicit) return [];
-  const observed = bursts
-    .filter(({ limit }) => limit === "table")
-    .map(
-      ({ access, capacity, demand: units }): Overload => ({
-        kind: "table",
-        resource: `table ${demand.table.name}`,
-        unit: access === "read" ? "RCU" : "WCU",
-        demand: Math.round(units),
-        supply: capacity,
-      }),
-    );
-  const planned = ending === "endless" ? omitReadBacks(demand) : demand;
-  const { plan } = planOnce(planned, options);
-  if (plan instanceof Error || (!options.workload && planned.groups.some(findObstacle)))
-    return observed;
-  // Retries, or fewer arrivals than average, can hide an overload from a run although its plan throttles.
-  const isVisible = ({ kind, unit }: Overload): boolean => {
-    const access = unit === "RCU" ? "read" : "write";
-    return (
-      throttling.some(
-        (it) => it.access === access && it.resource.kind === kind && it.limit !== "partition",
-      ) && !!requests?.failures.some((it) => it.cause === "throttled" && it.access === access)
-    );
-  };
-  if (ending !== "endless") return plan.finalOverloads?.filter((each) => !isVisible(each)) ?? [];
-  const hasUnplannedReads = demand.groups.some(
-    ({ workload }) => "mix" in workload && (workload.readBack || readsRanges(workload)),
-  );
-  return observed.filter(({ unit }) => hasUnplannedReads && unit === "RCU");
-}
+/** For requests that a plan cannot count, only the run shows a demand that burst capacity served. */
+const listServedExcess = (
+  { table, length }: CaseDemand,
+  { facts: { bursts = [] } }: CaseResult,
+  lastingWindow: number | undefined,
+): readonly Shortage[] =>
+  bursts
+    // An earlier spike is over, unless it repeats.
+    .filter(
+      ({ limit, until }) => limit === "table" && (lastingWindow !== 0 || until > 0.9 * length),
+    )
+    .map(({ access, capacity, demand }) => ({
+      kind: "table",
+      resource: `table ${table.name}`,
+      unit: access === "read" ? "RCU" : "WCU",
+      demand: Math.round(demand),
+      supply: capacity,
+      throttledShare: roundRate(1 - capacity / demand),
+      requestRate: demand,
+    }));
 
 function computeIncrementShare(mix: Mix): number {
   const { get, query = 0, scan = 0, transactGet = 0 } = mix;

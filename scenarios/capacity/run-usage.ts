@@ -1,15 +1,8 @@
-/**
- * Completes the usage of a `my-table` run with the facts that a few simulated seconds cannot show:
- * the long-run request rates, auto scaling in steady state, storage growth, TTL deletions, and the
- * charges that follow from the table's definition.
- */
+/** Gives the bill of a run the month of its plan, so that every command states the same cost. */
 
 import { splitTransactions } from "../../properties/history-analysis/single-item-operations.ts";
-import { billedUnits } from "../../properties/metrics/cost-measures.ts";
 import type { Usage, UsedUnits } from "../../properties/results/bills.ts";
 import { isWrite, type Operation } from "../../sim/client/history.ts";
-import { countArrivals } from "../../sim/client/workload/arrivals.ts";
-import type { MixKind } from "../../sim/client/workload/mix.ts";
 import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
 import { bytesText } from "../../sim/parts/text/number-text.ts";
 import type { DescribedTable } from "../engine/described-table.ts";
@@ -28,44 +21,34 @@ export interface TableRun {
 export function completeRunUsage(run: TableRun): Usage {
   const { table, workloads, usage, planned } = run;
   const { tableClass, indexes = [], bytes = 0 } = table;
+  if (planned !== undefined) {
+    const { length, capacity, busiest, throttled, attempts, streamReads } = usage;
+    const units = mergeUnits(planned, usage);
+    return { ...planned, length, units, capacity, busiest, throttled, attempts, streamReads };
+  }
   // The event simulation has the size of each GSI, but not of LSIs.
   const lsiBytes = indexes.reduce(
     (sum, index) => sum + (index.kind === "local" ? (index.bytes ?? 0) : 0),
     0,
   );
-  const storedBytes =
-    usage.storedBytes + lsiBytes * (usage.regions ?? 1) + (planned?.initialOverheadBytes ?? 0);
-  const unsized = indexes.filter((index) => bytes > 0 && index.bytes === undefined);
-  const { storageGrowth, steadyCapacity, growingReads, recoveryShare, prewarming } = planned ?? {};
-  const units = computeExpectedUnits(run).filter((line) => !isExpiry(line));
+  const hasUnsizedIndex = bytes > 0 && indexes.some((index) => index.bytes === undefined);
   return {
     ...usage,
-    units: [...units, ...(planned ? scalePlannedUnits(planned, usage).filter(isExpiry) : [])],
-    storedBytes,
-    ...(storageGrowth && { storageGrowth }),
-    ...(planned?.throttledStorageGrowth && {
-      throttledStorageGrowth: planned.throttledStorageGrowth,
-    }),
-    ...(steadyCapacity && { steadyCapacity }),
-    ...(growingReads && { growingReads }),
-    ...(planned?.assumesMoreItems && { assumesMoreItems: true }),
-    ...(recoveryShare && { recoveryShare }),
-    ...(prewarming && { prewarming }),
+    units: addOmittedReadBacks(run),
+    storedBytes: usage.storedBytes + lsiBytes * (usage.regions ?? 1),
     regionNames: listRegionNames(table),
     ...(tableClass && { tableClass }),
     streamReader: "lambda",
     untold: [
-      ...(planned === undefined ? ["the growth of storage", ...listPlannedCharges(table)] : []),
-      ...(unsized.length === 0 ? [] : ["the index storage that existed before the run"]),
+      "the growth of storage",
+      ...listPlannedCharges(table),
+      ...(hasUnsizedIndex ? ["the index storage that existed before the run"] : []),
       ...(hasUnscannedBytes(table, workloads)
         ? [`the cost of scanning the ${bytesText(bytes)} that existed before the run`]
         : []),
     ],
   };
 }
-
-/** Items outlive a run, so only the plan knows how many expire. */
-const isExpiry = ({ what }: UsedUnits): boolean => what === "replicated TTL deletions";
 
 /** Lists the table's charges that only a plan can compute. */
 function listPlannedCharges(table: Partial<DescribedTable>): readonly string[] {
@@ -77,13 +60,19 @@ function listPlannedCharges(table: Partial<DescribedTable>): readonly string[] {
   ];
 }
 
-/** Returns the plan's lines, each with the units that the run measured. */
-const scalePlannedUnits = (planned: Usage, usage: Usage): readonly UsedUnits[] =>
-  planned.units.map((line) => ({
-    ...line,
-    units: usage.units.find(({ what, of }) => what === line.what && of === line.of)?.units ?? 0,
-    expected: ((line.expected ?? line.units) * usage.length) / planned.length,
-  }));
+/** Each line has the units that the run measured, and those that the plan expects in that time. */
+function mergeUnits(planned: Usage, usage: Usage): readonly UsedUnits[] {
+  const find = ({ units }: Usage, { what, of }: UsedUnits) =>
+    units.find((other) => other.what === what && other.of === of);
+  return [
+    ...planned.units.map((line) => ({
+      ...line,
+      units: find(usage, line)?.units ?? 0,
+      expected: ((line.expected ?? line.units) * usage.length) / planned.length,
+    })),
+    ...usage.units.filter((line) => !find(planned, line)).map((line) => ({ ...line, expected: 0 })),
+  ];
+}
 
 /** The event simulation counts a table's initial size toward partitions and storage only. */
 export const hasUnscannedBytes = (
@@ -91,108 +80,17 @@ export const hasUnscannedBytes = (
   workloads: readonly Workload[],
 ): boolean => bytes > 0 && workloads.some((one) => !isRecorded(one) && (one.mix.scan ?? 0) > 0);
 
-/**
- * Weights each operation by how much more or less often its type was drawn than its rate implies.
- * If a type was never drawn, requests were throttled, reads grow with the table or the run lacks
- * items that they would find, the month's cost was not measured, so the plan's units are used.
- */
-function computeExpectedUnits({
-  workloads,
-  operations,
-  usage,
-  planned,
-}: TableRun): readonly UsedUnits[] {
-  const listPlannedUnits = () => (planned ? scalePlannedUnits(planned, usage) : usage.units);
-  if (usage.throttled > 0 || planned?.growingReads || planned?.assumesMoreItems)
-    return listPlannedUnits();
-  const actualCounts = new Map<OperationKind, number>();
-  for (const { kind, phase, retryOf, range } of operations) {
-    if (phase !== "load" || retryOf !== undefined || range?.pageOf !== undefined) continue;
-    actualCounts.set(kind, (actualCounts.get(kind) ?? 0) + 1);
-  }
-  const expectedCounts = workloads.some(({ readBack }) => readBack)
-    ? addOmittedReadBacks(actualCounts, workloads, operations, usage.length)
-    : countExpectedRequests(workloads, usage.length);
-  if (expectedCounts === undefined) return usage.units;
-  if ([...expectedCounts].some(([kind, count]) => count > 0 && !actualCounts.has(kind)))
-    return listPlannedUnits();
-  const measured = { read: 0, write: 0 };
-  const weighted = { read: 0, write: 0 };
-  for (const operation of operations) {
-    const count = operation.phase === "load" ? expectedCounts.get(operation.kind) : undefined;
-    const weight = count === undefined ? 1 : count / actualCounts.get(operation.kind)!;
-    const units = billedUnits(operation);
-    for (const direction of ["read", "write"] as const) {
-      measured[direction] += units[direction];
-      weighted[direction] += units[direction] * weight;
-    }
-  }
-  return usage.units.map((line) => ({
-    ...line,
-    expected: (line.units * weighted[line.kind]) / measured[line.kind],
-  }));
-}
-
-type OperationKind = Operation["kind"];
-
 /** The last writes of a run are not read back, but those of a month are. */
-function addOmittedReadBacks(
-  counts: ReadonlyMap<OperationKind, number>,
-  workloads: readonly Workload[],
-  operations: readonly Operation[],
-  length: number,
-): ReadonlyMap<OperationKind, number> | undefined {
-  const delays = new Set(workloads.map(({ readBack }) => readBack?.after));
+function addOmittedReadBacks({ workloads, operations, usage }: TableRun): readonly UsedUnits[] {
+  const [after, ...others] = new Set(workloads.map(({ readBack }) => readBack?.after));
   // The history does not say which workload a write belongs to.
-  if (delays.size > 1) return undefined;
-  const [after = 0] = delays;
-  const omitted = splitTransactions(operations).filter(
-    (each) =>
-      each.phase === "load" &&
-      each.outcome === "ok" &&
-      isWrite(each) &&
-      each.completed! + after >= length,
+  if (after === undefined || others.length > 0) return usage.units;
+  const load = splitTransactions(operations).filter(
+    (it) => it.phase === "load" && it.outcome === "ok",
   );
-  const kind = workloads.some((each) => !isRecorded(each) && each.queries?.index) ? "query" : "get";
-  return new Map([[kind, (counts.get(kind) ?? 0) + omitted.length]]);
-}
-
-/** The request types that send exactly one operation, not counting retries and later pages. */
-const operationKinds: { readonly [Kind in MixKind]?: OperationKind } = {
-  get: "get",
-  put: "put",
-  putIfAbsent: "put",
-  update: "update",
-  delete: "delete",
-  query: "query",
-  scan: "scan",
-  transactWrite: "transact-write",
-  transactGet: "transact-get",
-};
-
-/**
- * Returns the mean number of operations of each kind. Returns undefined for a request log, a closed
- * loop, or requests whose number of operations depends on their responses.
- */
-function countExpectedRequests(
-  workloads: readonly Workload[],
-  length: number,
-): ReadonlyMap<OperationKind, number> | undefined {
-  const counts = new Map<OperationKind, number>();
-  for (const workload of workloads) {
-    if (isRecorded(workload) || workload.arrivals.kind !== "open") return undefined;
-    const weights = (Object.entries(workload.mix) as [MixKind, number][]).filter(
-      ([, weight]) => weight > 0,
-    );
-    const total = weights.reduce((sum, [, weight]) => sum + weight, 0);
-    const requests = countArrivals(workload.arrivals, 0, length);
-    for (const [type, weight] of weights) {
-      const kind = operationKinds[type];
-      if (kind === undefined) return undefined;
-      const batch = type === "get" || type === "put" || type === "delete" ? workload.batch : 1;
-      const operations = (type === "scan" ? workload.scans?.segments : batch) ?? 1;
-      counts.set(kind, (counts.get(kind) ?? 0) + (requests * operations * weight) / total);
-    }
-  }
-  return counts;
+  const omitted = load.filter((each) => isWrite(each) && each.completed! + after >= usage.length);
+  const factor = 1 + omitted.length / (load.filter((each) => !isWrite(each)).length || 1);
+  return usage.units.map((line) =>
+    line.kind === "read" ? { ...line, expected: line.units * factor } : line,
+  );
 }

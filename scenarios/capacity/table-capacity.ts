@@ -10,7 +10,7 @@ import type { Demand } from "../engine/case-demand.ts";
 import { type CapacityModel, capacityModel } from "../engine/case-demand.ts";
 import type { DeployedTable, DescribedTable } from "../engine/described-table.ts";
 import type { StreamConditions } from "../engine/unresolved-values.ts";
-import { findHiddenOverloads, findOverloads } from "./overloads.ts";
+import { findOverloads } from "./overloads.ts";
 import { findObstacle } from "./plan/demand.ts";
 import { hasAutoScaling, withStartingCapacity } from "./plan/starting-capacity.ts";
 import { evaluateCapacity } from "./run-answer.ts";
@@ -32,8 +32,8 @@ export function withCapacityModel(table: DeployedTable): DeployedTable {
   const model: CapacityModel = {
     evaluate: evaluateCapacity,
     findOverloads,
-    findHiddenOverloads,
     describeStream,
+    canPlan: (workload) => !findObstacle({ workload }),
   };
   return { ...table, ...{ [capacityModel]: model } };
 }

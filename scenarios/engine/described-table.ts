@@ -73,6 +73,8 @@ export interface DeployedTable extends DescribedTable {
   readonly isImplicit?: true;
   /** No case of the file has a table, so the workload has the smaller defaults. */
   readonly hasSmallLoad?: true;
+  /** The file states no duration. */
+  readonly hasDefaultLength?: true;
   /** The options that the file's workload omits, with their defaults. `--workload` replaces them. */
   readonly assumedWorkload?: Readonly<Record<string, string>>;
   /** The workload of a scenario file as flags, if they can express it. */

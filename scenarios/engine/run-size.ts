@@ -14,6 +14,7 @@ import { parseDuration } from "../../sim/parts/text/duration-text.ts";
 import { countText, lengthText } from "../../sim/parts/text/number-text.ts";
 import type { ClientGroup } from "./runner/prepare/client-placement.ts";
 import type { Phases } from "./runner/prepare/phases.ts";
+import type { Scenario } from "./scenario.ts";
 
 interface PlannedRun {
   readonly system: System;
@@ -47,6 +48,11 @@ export function checkRunSize(
   throw new RangeError(
     `the run has about ${countText(Math.round(minRequests))} requests (${rate} per second for ${lengthText(length)}), and the limit is ${countText(maxRequests)}: lower the rate or the duration, or use quorate plan`,
   );
+}
+
+/** @throws RangeError if the scenario is a file that is too large to simulate */
+export function rejectLargeFile({ file }: Pick<Scenario, "file">): void {
+  if (file?.sizeError) throw new RangeError(file.sizeError.position + file.sizeError.reason);
 }
 
 const eventsPerRequest = 14;

@@ -143,11 +143,13 @@ async function deployColumn(content: FileContent, column: MatrixColumn, hasPairs
   const workload = { ...(!given.transactions?.accounts && { keys: 1_000 }), ...given };
   const description = structuredClone({ ...column.description, workload });
   const rejected: string[] = [];
+  // The position of an error is in a generated text, which the user cannot open.
+  const toError = ({ reason }: { readonly reason: string }) =>
+    new InputError(`${content.name}, for ${column.name}: ${reason}`);
   const scenario = await parseAlone(content, description, rejected).catch((error) => {
-    // The position is in a generated text, which the user cannot open.
-    if (!(error instanceof EntryError)) throw error;
-    throw new InputError(`${content.name}, for ${column.name}: ${error.reason}`);
+    throw error instanceof EntryError ? toError(error) : error;
   });
+  if (scenario.file?.sizeError) throw toError(scenario.file.sizeError);
   const prepared = prepare(scenario, { seed: 1, changes: {} })[0]!;
   const { assembled, chosen } = prepared;
   const { system, deployment, clientGroups, regions = {} } = assembled;

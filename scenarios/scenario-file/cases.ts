@@ -218,6 +218,11 @@ export function combineCases(parts: readonly Scenario[], fileCases: readonly Fil
   const topology = { ...shared, zones, withinZone, acrossZones };
   const caseKeys = Object.fromEntries(fileCases.map(({ name, keys }) => [name, keys]));
   const isOverridden = fileCases.some((each) => each.isOverridden);
-  const file = { ...first.file!, ...(isOverridden && { editsCaseValues: true as const }) };
+  const sizeError = parts.map((part) => part.file!.sizeError).find(Boolean);
+  const file = {
+    ...first.file!,
+    ...(sizeError && { sizeError }),
+    ...(isOverridden && { editsCaseValues: true as const }),
+  };
   return { ...first, topology, cases, file: { ...file, hasCases: true, caseKeys } };
 }

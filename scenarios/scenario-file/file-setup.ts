@@ -29,8 +29,8 @@ import { limits } from "./limits.ts";
 import { applyOperations } from "./operations.ts";
 import { scenarioFileSchema } from "./schema/schema.ts";
 import { workloadSchema } from "./schema/workload-schema.ts";
-import { type FileTenant, findTenantTimes, readTenants } from "./tenants.ts";
-import { type FileWorkload, readWorkload, rejectLargeWorkload } from "./workload.ts";
+import { type FileTenant, findTenantTimes, fitTenantRates, readTenants } from "./tenants.ts";
+import { type FileWorkload, readWorkload } from "./workload.ts";
 
 export interface FileSetup {
   readonly fields: Partial<Record<keyof typeof scenarioFileSchema.properties, Entry>>;
@@ -99,8 +99,6 @@ export function readFileSetup(
   const layout = clients === undefined ? placed : withClientCount(placed, clients);
   const tenants = readTenants({ fields, table, layout }, load.duration);
   const loads = tenants.length > 0 ? tenants.map((each) => each.load) : [load];
-  if (!canCut && !loads.some((each) => each.fields.rate?.isOverride))
-    rejectLargeWorkload(loads, load.duration, durationEntry, fields.faults ?? file);
   for (const each of canCut ? [] : loads) rejectLateReadBack(each, load.duration);
   const { sortKey, transactions } = describeImplicitTable(loads.map((each) => each.workload));
   for (const each of !table.isImplicit && table.sortKey === undefined ? loads : [])
@@ -112,6 +110,7 @@ export function readFileSetup(
       ...(sortKey && { sortKey }),
       ...table,
       ...(transactions && { transactions }),
+      ...(!durationEntry && { hasDefaultLength: true }),
       notes: [...(table.notes ?? []), ...describeClientRegion(table)],
       assumedWorkload: Object.fromEntries(loads.flatMap((it) => listAssumedOptions(table, it))),
     },
@@ -160,10 +159,13 @@ function readSharedWorkload(
     });
   const { last, hasEnd } = findTenantTimes(fields);
   const tenantsLength = hasEnd || last === 0 ? last : last + seconds(30);
-  const defaultLength = Math.max(hasEnd && !fields.faults ? 0 : timelineLength, tenantsLength);
+  const defaultLength = fitTenantRates(
+    fields,
+    Math.max(hasEnd && !fields.faults ? 0 : timelineLength, tenantsLength) as Duration,
+  );
   // The other keys need only be valid together with those of each tenant.
   const keys = omitUndefined({ clients: own.clients, length: own.length });
-  return readWorkload(section, keys, table, { length, defaultLength: defaultLength as Duration });
+  return readWorkload(section, keys, table, { length, defaultLength });
 }
 
 function withDefaultPlacement(layout: FileTopology, specs: readonly FaultSpec[]): FileTopology {

@@ -15,6 +15,7 @@ export const limits = {
   nodes: 100,
   clients: 1_000,
   faults: 1_000,
+  /** These two apply only to a run. A plan takes any rate. */
   duration: minutes(12 * 60),
   requests: 2_000_000,
   seeds: 1_000_000,

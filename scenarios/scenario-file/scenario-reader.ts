@@ -3,7 +3,7 @@
 import { leadPictures } from "../../properties/results/lead.ts";
 import { FaultError } from "../../sim/faults/fault-error.ts";
 import { Fingerprint } from "../../sim/kernel/trace/fingerprint.ts";
-import { extendCapacityModel } from "../engine/case-demand.ts";
+import { extendCapacityModel, getCapacityModel } from "../engine/case-demand.ts";
 import { defaultQuestion } from "../engine/default-question.ts";
 import { type EditInputs, pathListers } from "../engine/overrides/edit-scenario.ts";
 import { resolveVariation } from "../engine/overrides/setting-names.ts";
@@ -47,6 +47,7 @@ import {
   rejectUnusedKeys,
   reportUnusedKeys,
 } from "./unused-keys.ts";
+import { findSizeError } from "./workload-size.ts";
 
 export interface ParseScenarioOptions {
   /** The name of the scenario, and of the file in error messages. Default "scenario.yaml". */
@@ -235,6 +236,11 @@ function readCase(opened: OpenedCase, modules: SystemModules): ParsedCase {
     ...systems.flatMap(describeMissingUnits),
     ...describeMissingLag(setup),
   ];
+  const canPlan = () =>
+    cases.some(({ table }) =>
+      setup.loads.some((it) => getCapacityModel(table)?.canPlan(it.workload)),
+    );
+  const sizeError = findSizeError(setup, name, canPlan);
   const whole = scenario({
     name,
     question: fields.question?.line() ?? defaultQuestion,
@@ -250,6 +256,7 @@ function readCase(opened: OpenedCase, modules: SystemModules): ParsedCase {
       ...(fields.requireFaultEffects && {
         requireFaultEffects: fields.requireFaultEffects.boolean(),
       }),
+      ...(sizeError && { sizeError }),
       hash: hashDescription(opened),
       content: { name, text, tables },
     },
@@ -278,7 +285,7 @@ function readCase(opened: OpenedCase, modules: SystemModules): ParsedCase {
   for (const [index, each] of cases.entries())
     validateCase(whole, each, faults, fields.workload ?? systems[index]!.file.entry);
   const hasPlacement = Object(fields.topology?.value).placement !== undefined;
-  if (hasPlacement || !fields.faults) return parsed;
+  if (hasPlacement || !fields.faults || sizeError) return parsed;
   const position = fields.faults.describe("", "key");
   return { ...parsed, scenario: scenario(withPlacementProbe(built, position, opened.probeNotes)) };
 }

@@ -5,13 +5,16 @@ import type { Duration } from "../../sim/kernel/time.ts";
 import { formatDuration } from "../../sim/parts/text/duration-text.ts";
 import { didYouMean } from "../../sim/parts/text/nearest.ts";
 import type { DeployedTable } from "../engine/described-table.ts";
+import { fitLength } from "../engine/overrides/rate-schedule.ts";
 import type { Tenant, Topology } from "../engine/scenario.ts";
 import { assignClients } from "../engine/table-topology.ts";
 import { asObject, isObject } from "../inputs/parsing.ts";
+import { parseWorkloadFlags } from "../inputs/workload/workload-flag-parser.ts";
 import { toTableTopology, withClientCount, withZones } from "./deployment/regions.ts";
 import type { FileTopology } from "./deployment/topology.ts";
 import type { Entry } from "./entry.ts";
 import { limits } from "./limits.ts";
+import { readOptions } from "./options.ts";
 import {
   clientCountSchema,
   tenantNamePattern,
@@ -49,6 +52,24 @@ export function findTenantTimes(fields: FileFields) {
   const times = intervals.flatMap(({ from, until }) => (until ?? from)?.duration() ?? []);
   const hasEnd = times.length > 0 && intervals.every(({ until }) => until !== undefined);
   return { last: Math.max(0, ...times) as Duration, hasEnd };
+}
+
+/** Returns a default length, or a longer one in which the listed rates of every tenant fit. */
+export function fitTenantRates(fields: FileFields, length: Duration): Duration {
+  let previousEnd = 0;
+  const ends = listEntries(fields).map((entry) => {
+    const {
+      from,
+      until,
+      rate = fields.workload?.fields(workloadSchema).rate,
+    } = entry.fields(tenantSchema);
+    const start = from?.duration() ?? previousEnd;
+    if (fields.phases) previousEnd = until?.duration() ?? 0;
+    const segments =
+      rate && !until ? parseWorkloadFlags(readOptions({ rate })).load.rate : undefined;
+    return segments ? start + fitLength(segments, (length - start) as Duration) : 0;
+  });
+  return Math.max(length, ...ends) as Duration;
 }
 
 export function readTenants(

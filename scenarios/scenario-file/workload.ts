@@ -6,9 +6,8 @@ import { countReadBacks } from "../../sim/client/workload/read-back.ts";
 import { type DrawnWorkload, openLoop } from "../../sim/client/workload/workload.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
 import { region } from "../../sim/parts/replication/region.ts";
-import { formatDuration } from "../../sim/parts/text/duration-text.ts";
 import type { DeployedTable } from "../engine/described-table.ts";
-import { findMinLength, hasOwnLength } from "../engine/overrides/rate-schedule.ts";
+import { findMinLength, fitLength, hasOwnLength } from "../engine/overrides/rate-schedule.ts";
 import { applyWorkloadOverrides } from "../engine/overrides/workload-overrides.ts";
 import { scenario } from "../engine/scenario.ts";
 import { isObject } from "../inputs/parsing.ts";
@@ -20,7 +19,6 @@ import {
   type WorkloadFlagValues,
 } from "../inputs/workload/workload-flag-parser.ts";
 import type { Entry } from "./entry.ts";
-import { limits } from "./limits.ts";
 import { applyOptions, readOptions } from "./options.ts";
 import { applyFileOnlyForms, applyFileOnlyKeys, type WorkloadFields } from "./workload-details.ts";
 
@@ -105,7 +103,10 @@ export function readWorkload(
   // By default, at least half of the writes are read back.
   const defaultLength =
     timing.defaultLength &&
-    (Math.max(timing.defaultLength, 2 * (base.readBack?.after ?? 0)) as Duration);
+    fitLength(
+      overrides.rate,
+      Math.max(timing.defaultLength, 2 * (base.readBack?.after ?? 0)) as Duration,
+    );
   const minLength = timing.cutsRate ? findMinLength(overrides.rate) : 0;
   const givenLength = timing.length && (Math.max(timing.length, minLength) as Duration);
   const length = givenLength ?? overrides.length ?? (isTimed ? undefined : defaultLength);
@@ -129,25 +130,4 @@ export function readWorkload(
     requests:
       countArrivals(arrivals, 0, duration) * ((overrides.batch ?? 1) + countReadBacks(workload)),
   };
-}
-
-/** @param durationEntry the key that gives the duration, if there is one */
-export function rejectLargeWorkload(
-  loads: readonly FileWorkload[],
-  duration: Duration,
-  durationEntry: Entry | undefined,
-  file: Entry,
-): void {
-  const rate = loads.find(({ fields }) => fields.rate)?.fields.rate;
-  if (duration > limits.duration) {
-    (durationEntry ?? rate ?? file).fail(
-      `the workload lasts ${formatDuration(duration)}: expected at most ${formatDuration(limits.duration)}`,
-    );
-  }
-  const requests = loads.reduce((sum, load) => sum + load.requests, 0);
-  if (requests > limits.requests) {
-    (rate ?? durationEntry ?? file).fail(
-      `the workload has about ${Math.round(requests)} requests: expected at most ${limits.requests}; lower the rate or the duration, and plan a longer time with quorate plan --duration`,
-    );
-  }
 }

@@ -26,7 +26,7 @@ export function formatAdviceAnswer(advice: CapacityAdvice): string {
   const cause =
     current.meetsTarget || !current.limit || current.fullCollection
       ? ""
-      : `, starting when ${describeShortfall(current.limit)}`;
+      : `: ${describeShortfall(current.limit)}`;
   const verdict = best?.meetsTarget
     ? "Recommended:"
     : "No configuration that was tried meets the target. The closest is";

@@ -23,7 +23,6 @@ import {
   toCacheKey,
 } from "../../../scenarios/advice/trials.ts";
 import { tryPlan } from "../../../scenarios/capacity/case-plan.ts";
-import type { CaseOptions } from "../../../scenarios/capacity/plan/options.ts";
 import { type Planner, planCapacity } from "../../../scenarios/capacity/plan/plan.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import type { WorkloadFlagValues } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
@@ -52,6 +51,13 @@ export interface Advice extends CapacityAdvice<FixResult> {
   readonly answer: string;
 }
 
+interface AdviceSource {
+  readonly priceFile?: string | undefined;
+  readonly scenario?: Scenario | undefined;
+  /** False if the scenario only stands in for flags. */
+  readonly isNamed?: boolean;
+}
+
 /** Advice simulates the kinds of admission control that a plan does not model. */
 const planWithGac: Planner = ({ settings: { admission: _, ...settings } = {}, ...options }) =>
   planCapacity({ ...options, settings });
@@ -66,10 +72,9 @@ const planWithGac: Planner = ({ settings: { admission: _, ...settings } = {}, ..
 export function computeAdvice(
   { maxThrottled = defaultMaxThrottled, skipsLatency, onTrial, ...given }: AdviceOptions,
   parameters: RunParameters,
-  { priceFile, scenario }: { priceFile?: string | undefined; scenario?: Scenario | undefined } = {},
+  { priceFile, scenario, isNamed = true }: AdviceSource = {},
 ): { readonly advice: Advice; readonly table: UserTable | undefined } {
-  const targets = { maxThrottled };
-  const planned = planCases(given, scenario, { targets, planner: planWithGac }).filter(isPlanned);
+  const planned = planCases(given, scenario, { isNamed, planner: planWithGac }).filter(isPlanned);
   const allows = createAnswerCheck(planned, maxThrottled);
   const cases = planned.map((each) => {
     const options = { ...each.options, maxThrottled, skipsLatency, onTrial };
@@ -122,24 +127,18 @@ export function computeAdvice(
   };
 }
 
-/** A plan covers every case and period. If its answer is Yes now, a fix must keep it so. */
+/** A plan covers every case. If its answer is Yes now, a fix must keep it so. */
 function createAnswerCheck(cases: readonly CasePlan[], maxThrottled: number) {
-  const periods = cases.flatMap((each) => each.periods);
-  const isYes = (plan: CapacityPlan | Error, { endsWithScenario }: CaseOptions): boolean =>
-    !(plan instanceof Error) &&
-    formatPlanAnswer(
-      { ...omitUnknownStream(plan), ...(endsWithScenario && { finalOverloads: [] }) },
-      { maxThrottled },
-    ).isYes;
-  // The search itself checks the period that it sizes the table for.
-  if (periods.length === 1 || !periods.every(({ plan, options }) => isYes(plan, options)))
-    return () => true;
+  const isYes = (plan: CapacityPlan | Error): boolean =>
+    !(plan instanceof Error) && formatPlanAnswer(omitUnknownStream(plan), { maxThrottled }).isYes;
+  // The search itself checks the case that it sizes the table for.
+  if (cases.length === 1 || !cases.every(({ plan }) => isYes(plan))) return () => true;
   const answers = new Map<string, boolean>();
   return (load: WorkloadFlagValues): boolean => {
     const key = toCacheKey(load);
     const answer =
       answers.get(key) ??
-      periods.every(({ options }) => isYes(tryPlan({ ...options, load }, planWithGac), options));
+      cases.every(({ options }) => isYes(tryPlan({ ...options, load }, planWithGac)));
     answers.set(key, answer);
     return answer;
   };
@@ -153,7 +152,7 @@ function listUnmodeledInAdvice({ options, plan, advice }: CasePlan & { advice: C
   const { unmodeled = [] } = plan;
   return recommended instanceof Error
     ? unmodeled
-    : listUnmodeled({ ...recommended, unmodeled, finalOverloads: [] }, { maxThrottled });
+    : listUnmodeled({ ...recommended, unmodeled }, { maxThrottled });
 }
 
 /** A recommendation can change the number of shards, on which a consumer's limits depend. */

@@ -13,7 +13,7 @@ import { type SdkFlag, sdkOption, sdkSetting } from "../../options/sdk-flag.ts";
 import { chooseSeed } from "../../options/seed.ts";
 import { collect, parseChanges, resolveTableChanges } from "../../options/settings.ts";
 import { rejectVary } from "../../options/vary.ts";
-import { findDefaultScenario } from "../../options/workload/file-plan.ts";
+import { findDefaultScenario, isAboutTable } from "../../options/workload/file-plan.ts";
 import {
   type LoadFlags,
   readTableAndWorkload,
@@ -90,7 +90,7 @@ export const adviseCommand: CommandFactory = (io, done) =>
     )
     .action(async (source: string | undefined, flags: Flags) => {
       const { maxThrottled } = readTargets(flags);
-      const { scenario, parameters, input, notes } = await readAdviceRequest(io, source, flags);
+      const { parameters, input, notes, ...origin } = await readAdviceRequest(io, source, flags);
       const prices = flags.prices === undefined ? undefined : readPrices(io, flags.prices);
       let result: ReturnType<typeof computeAdvice>;
       try {
@@ -99,12 +99,12 @@ export const adviseCommand: CommandFactory = (io, done) =>
         result = computeAdvice(
           { ...toPlanOptions({ parameters, input, prices }), ...options },
           parameters,
-          { priceFile: flags.prices, scenario },
+          { priceFile: flags.prices, ...origin },
         );
       } finally {
         io.showProgress?.();
       }
-      const { table } = result;
+      const table = origin.scenario && isAboutTable(origin.scenario) ? undefined : result.table;
       const inputNotes = [
         ...notes,
         ...describeUserTable({ ...parameters, ...(table && { table }) }),
@@ -126,6 +126,7 @@ export const adviseCommand: CommandFactory = (io, done) =>
 
 interface AdviceRequest {
   readonly scenario: Scenario | undefined;
+  readonly isNamed?: boolean;
   readonly parameters: RunParameters;
   readonly input: WorkloadInput | MetricsInput | undefined;
   readonly notes: readonly string[];
@@ -162,7 +163,7 @@ async function readAdviceRequest(
       ...overrides,
       ...(input && { workload: input.source }),
     };
-    return { scenario, parameters, input, notes: [] };
+    return { scenario, isNamed: name === source, parameters, input, notes: [] };
   }
   const recorded = parseRunFile(run.text, displayPath(io, run.file)).run;
   if (recorded.shrunk)

@@ -14,11 +14,13 @@ import {
 
 export function createPageOptions(request: PlanRequest, result: PlanResult): PlanPageOptions {
   const { plan, opposites, warnings, caseSummary } = result;
-  const { options, targets, inputNotes } = request;
+  const { options, targets, inputNotes, question, cases, name } = request;
   const runner = createTrialRunner(options, { maxThrottled: targets.maxThrottled, current: plan });
   const tried = searchCapacity(runner, { isQuick: true });
   return {
+    question,
     caseSummary,
+    otherCases: cases.flatMap((each) => ("plan" in each && each.name !== name ? each : [])),
     alternatives: tried.map((trial) => ({
       what: [
         trial.what,
@@ -36,7 +38,6 @@ export function createPageOptions(request: PlanRequest, result: PlanResult): Pla
     command: formatPlanCommand(request),
     worstMomentCommand: formatWorstMomentCommand(request, plan),
     targets,
-    pricing: plan.pricing,
     notes: [...(options.table?.notes ?? []), ...inputNotes],
     warnings,
     opposites,

@@ -16,6 +16,7 @@ import {
   listTableWarnings,
 } from "../../../scenarios/capacity/input-warnings.ts";
 import type { PlanOptions } from "../../../scenarios/capacity/plan/plan.ts";
+import { defaultQuestion } from "../../../scenarios/engine/default-question.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { optionsByPath } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
 import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
@@ -24,7 +25,12 @@ import { parseScale } from "../../options/scale-flag.ts";
 import { type SdkFlag, sdkSetting } from "../../options/sdk-flag.ts";
 import { chooseSeed } from "../../options/seed.ts";
 import { parseChanges, resolveTableChanges } from "../../options/settings.ts";
-import { type CasePlan, isPlanned, planCases } from "../../options/workload/file-plan.ts";
+import {
+  type CasePlan,
+  isAboutTable,
+  isPlanned,
+  planCases,
+} from "../../options/workload/file-plan.ts";
 import { type LoadFlags, readTableAndWorkload } from "../../options/workload/load-flags.ts";
 import { workloadLines } from "../../options/workload/workload-lines.ts";
 import { readWorkloadFile } from "../../options/workload-input.ts";
@@ -50,6 +56,8 @@ export interface PlanFlags extends LoadFlags, SdkFlag, TargetFlags, OutputFlags 
 /** Has the options and the plan of the case that decides the answer. */
 export interface PlanRequest extends CasePlan {
   readonly cases: readonly (PlannedCase | UnplannedCase)[];
+  /** The question of the scenario, if its author wrote one. */
+  readonly question: string | undefined;
   /** The same input as the parameters of `run`. */
   readonly parameters: RunParameters;
   readonly targets: CapacityTargets;
@@ -59,7 +67,12 @@ export interface PlanRequest extends CasePlan {
 }
 
 /** @throws UsageError for invalid input */
-export function readPlanRequest(io: Io, flags: PlanFlags, scenario?: Scenario): PlanRequest {
+export function readPlanRequest(
+  io: Io,
+  flags: PlanFlags,
+  scenario?: Scenario,
+  isNamed = true,
+): PlanRequest {
   const targets = readTargets(flags);
   const changes = resolveTableChanges(
     parseChanges([...sdkSetting(flags), ...(flags.set ?? [])]),
@@ -83,12 +96,14 @@ export function readPlanRequest(io: Io, flags: PlanFlags, scenario?: Scenario): 
     ...(input && (hasMetrics ? { metrics: input.metrics, scale } : { workload: input.workload })),
     ...(flags.prices !== undefined && { prices: readPrices(io, flags.prices) }),
   };
-  const cases = planCases(options, scenario, { targets });
+  const cases = planCases(options, scenario, { isNamed });
   return {
     ...findWorstPlan(cases.filter(isPlanned), targets),
-    cases: cases.map((each) =>
-      isPlanned(each) ? { name: each.name, plans: each.periods.map(({ plan }) => plan) } : each,
-    ),
+    cases: cases.map((each) => (isPlanned(each) ? { name: each.name, plan: each.ownPlan } : each)),
+    question:
+      scenario && !isAboutTable(scenario) && scenario.question !== defaultQuestion
+        ? scenario.question
+        : undefined,
     parameters: {
       scenario: scenario?.name ?? "my-table",
       seed,

@@ -9,7 +9,7 @@ import {
   type TestedOpposite,
 } from "../../../properties/capacity/capacity-answer.ts";
 import {
-  describeShortfall,
+  describeReachedLimit,
   formatLongTime,
 } from "../../../properties/capacity/capacity-limit-text.ts";
 import type {
@@ -101,7 +101,7 @@ export function renderPlanSummary(
     ...(described && { table: described }),
   }).filter(isNew);
   const lines: readonly Field[] = [
-    ...labelFirst("limit", plan.limits.slice(0, 5).map(describeLimit)),
+    ...labelFirst("limit", plan.limits.slice(0, 5).map(describeReachedLimit)),
     ...labelFirst("Regions", describeRegions(plan)),
     ...labelFirst("hot keys", describeHotKeys(plan)),
     ...labelFirst("stream", describeStream(plan)),
@@ -161,9 +161,6 @@ export function describeAssumptions(
   ];
 }
 
-const describeLimit = (limit: CapacityPlan["limits"][number]): string =>
-  `${limit.reason}, first at ${formatLongTime(limit.from)} and last at ${formatLongTime(limit.until)}: ${describeShortfall(limit)}`;
-
 /** Lists the keys that need at least half of a partition's throughput. */
 const describeHotKeys = ({ hotKeys }: CapacityPlan): readonly string[] =>
   hotKeys
@@ -181,13 +178,13 @@ function describeStorage({ storedBytes, usage }: CapacityPlan): string {
     : `${range}, including ${bytesText(usage.initialOverheadBytes)} of billed overhead for the existing items`;
 }
 
-function describeStream({ stream }: CapacityPlan): readonly string[] {
+function describeStream({ stream, periods }: CapacityPlan): readonly string[] {
   if (stream === undefined) return [];
   const { records, maxAge, expired, discarded, backlog } = stream;
   const expiredNote = expired >= 0.5 ? `; ${countText(expired)} expired unprocessed` : "";
   const discardedNote = discarded ? `; ${countText(discarded)} discarded at the maximum age` : "";
   return [
-    `${countText(records)} records, ${countText(backlog.at(-1) ?? 0)} unprocessed at the end; the oldest waited ${formatLongTime(maxAge)}${expiredNote}${discardedNote}`,
+    `${countText(records)} records in ${formatLongTime(periods.at(-1)!.length)}, ${countText(backlog.at(-1) ?? 0)} unprocessed at the end; the oldest waited ${formatLongTime(maxAge)}${expiredNote}${discardedNote}`,
   ];
 }
 

@@ -2,9 +2,10 @@ import { mkdirSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { Option } from "commander";
 import { describeMovedInputs, shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
-import { formatPlanAnswer, listUnmodeled } from "../../../properties/capacity/capacity-answer.ts";
+import { formatPlanAnswer, isThrottled } from "../../../properties/capacity/capacity-answer.ts";
 import { missesTargets, omitUnknownStream } from "../../../properties/capacity/capacity-verdict.ts";
-import { answerPlannedCase, describeUnplanned } from "../../../properties/capacity/plan-cases.ts";
+import { listLimitGaps } from "../../../properties/capacity/limit-checks.ts";
+import { describeUnplanned } from "../../../properties/capacity/plan-cases.ts";
 import { hasTargets } from "../../../properties/results/capacity-result.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { isDataFile } from "../../catalog/user-scenario/path.ts";
@@ -56,7 +57,7 @@ async function planAndPrint(io: Io, file: string | undefined, flags: PlanFlags):
   const page = flags.report ? choosePage(io, flags.out) : undefined;
   const name = file ?? findDefaultScenario(flags);
   const scenario = name === undefined ? undefined : await loadScenario(io, name, flags);
-  const request = readPlanRequest(io, flags, scenario);
+  const request = readPlanRequest(io, flags, scenario, file !== undefined);
   const result = runPlan(request);
   const { plan, opposites, warnings, caseSummary } = result;
   const answer = formatPlanAnswer(plan, request.targets, opposites);
@@ -98,10 +99,10 @@ async function planAndPrint(io: Io, file: string | undefined, flags: PlanFlags):
 /** A No for a stream consumer misses no limit, so it must not hide another plan's unknown answer. */
 function chooseExitCode({ plan: worst, cases, targets }: PlanRequest): ExitCode {
   if (missesTargets(targets, worst.throttledShare, worst)) return exitCode.broken;
-  const isUnknown = [worst, ...cases.flatMap((each) => ("plans" in each ? each.plans : []))].some(
+  const isUnknown = [worst, ...cases.flatMap((each) => ("plan" in each ? each.plan : []))].some(
     (plan) =>
       formatPlanAnswer(omitUnknownStream(plan), targets).isUnknown ||
-      listUnmodeled(plan, targets).length > 0,
+      listLimitGaps(plan, targets, !isThrottled(plan, targets.maxThrottled ?? 0)).length > 0,
   );
   return hasTargets(targets) && isUnknown ? exitCode.unknown : exitCode.holds;
 }
@@ -110,15 +111,13 @@ const listCases = ({ cases, targets }: PlanRequest) =>
   cases.map((each) => ({
     name: each.name,
     answer:
-      "plans" in each
-        ? answerPlannedCase(each, targets)
+      "plan" in each
+        ? formatPlanAnswer(each.plan, targets)
         : { isYes: false, isUnknown: true, sentence: describeUnplanned(each) },
-    periods: ("plans" in each ? each.plans : []).map(
-      ({ length, throttledShare, monthlyCost, stream }) => ({
-        ...{ length, throttledShare, monthlyCost },
-        ...(stream && { streamWait: stream.maxAge }),
-      }),
-    ),
+    periods:
+      "plan" in each
+        ? each.plan.periods.map((period) => ({ ...period, monthlyCost: each.plan.monthlyCost }))
+        : [],
   }));
 
 async function loadScenario({ scenarios, directory }: Io, name: string, flags: PlanFlags) {

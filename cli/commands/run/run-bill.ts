@@ -7,7 +7,8 @@ import {
   defaultPrices,
 } from "../../../properties/systems/dynamodb/billing/monthly-bill.ts";
 import { tryPlan } from "../../../scenarios/capacity/case-plan.ts";
-import { findObstacle, mergeGroups } from "../../../scenarios/capacity/plan/demand.ts";
+import { measureWorkers } from "../../../scenarios/capacity/load.ts";
+import { applyLoad } from "../../../scenarios/capacity/plan/options.ts";
 import { listRegionNames } from "../../../scenarios/capacity/plan/usage.ts";
 import { completeRunUsage, hasUnscannedBytes } from "../../../scenarios/capacity/run-usage.ts";
 import { isUserTable } from "../../../scenarios/engine/case-demand.ts";
@@ -19,7 +20,7 @@ import { toPlanOptions } from "./plan-options.ts";
 import type { RunRequest } from "./run-request.ts";
 
 export function billRun(request: RunRequest, cases: readonly CaseRecording[]): Bills {
-  const { scenario, parameters, input, prices = defaultPrices } = request;
+  const { scenario, prices = defaultPrices } = request;
   const planned = hasCapacityAnswer(scenario)
     ? listCaseOptions(toPlanOptions(request), scenario)
     : [];
@@ -31,11 +32,8 @@ export function billRun(request: RunRequest, cases: readonly CaseRecording[]): B
     const options = isUserTable(table) ? planned[position] : undefined;
     if (options === undefined)
       return { ...recording, usage: { ...usage, regionNames: listRegionNames(table) } };
-    // A workload file has its own length, and --for can end a workload before its phases do.
-    const hasRunLength = (input ?? parameters.for) === undefined;
-    const length = hasRunLength && !options.edit && { length: `${usage.length}us` };
-    const load = { ...length, ...options.load };
-    const plan = tryPlan({ ...options, load, ...(hasRunLength && { endsWithScenario: true }) });
+    const demand = options.demand && measureWorkers(options.demand, recording.result);
+    const plan = tryPlan({ ...applyLoad(options), demand });
     const isPlanned = !(plan instanceof Error || plan.unmodeled);
     const run = { table, workloads: listWorkloads(request, scenarioCase!), operations, usage };
     return {
@@ -62,13 +60,8 @@ export function describeUnscannedBytes(
   ];
 }
 
-/** A tenant's rate is 0 outside of its time. */
 function listWorkloads({ scenario, input }: RunRequest, own: Case): readonly Workload[] {
   if (input !== undefined) return [input.workload];
-  const { tenants = [], workload, duration: length } = { ...scenario, ...own };
-  if (tenants.length === 0) return [workload!];
-  const groups = tenants.map((each) => ({ from: 0, until: length, ...each, clients: [] }));
-  return groups.some(findObstacle)
-    ? groups.map((each) => each.workload)
-    : mergeGroups({ groups, length }).workloads;
+  const { tenants = [], workload } = { ...scenario, ...own };
+  return tenants.length === 0 ? [workload!] : tenants.map((each) => each.workload);
 }

@@ -22,6 +22,7 @@ import { noPicture, renderOverviewPicture } from "../../../reports/overview/pict
 import { listInjectedBugs } from "../../../reports/panels/announcements.ts";
 import type { Field } from "../../../reports/summary/layout.ts";
 import { createRunLayout } from "../../../reports/summary/run-layout.ts";
+import { hasWorkers } from "../../../scenarios/capacity/load.ts";
 import { probePlacements } from "../../../scenarios/engine/placement.ts";
 import { listAnswerCases } from "../../../scenarios/engine/runner/evaluate/answer.ts";
 import { listUnknownLeadNames } from "../../../scenarios/engine/runner/evaluate/lead.ts";
@@ -84,8 +85,10 @@ export interface OverviewPart extends RunControl {
 /** The result is plain data, because it may come from a worker thread. */
 export async function runOnce(io: Io, request: RunRequest, part?: OverviewPart) {
   const { scenario, flags } = request;
-  // Targets need a plan, so a workload that has none is rejected before the run.
-  if (hasTargets(request.targets)) planCases(toPlanOptions(request), scenario);
+  // Targets need a plan, so a workload that has none is rejected early. Only the run gives workers a rate.
+  const clients = [scenario, ...scenario.cases].flatMap((each) => [each, ...(each.tenants ?? [])]);
+  if (hasTargets(request.targets) && !hasWorkers(clients))
+    planCases(toPlanOptions(request), scenario);
   const hasFolder = flags.report && flags.page === undefined;
   const folder = part?.staged?.folder ?? (hasFolder ? chooseFolderFor(io, request) : undefined);
   const page = part === undefined ? choosePage(io, flags) : undefined;
@@ -226,7 +229,7 @@ function runRequest(io: Io, request: RunRequest, control?: RunControl): Promise<
     request,
     {
       seed: runOptions.seed,
-      // The bill of the user's table weights the recorded requests by type.
+      // The bill of the user's table counts the recorded writes that were not read back.
       record:
         flags.report ||
         flags.checkDeterminism === true ||

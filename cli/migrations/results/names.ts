@@ -45,10 +45,15 @@ export const renameCheck =
     name: migrateCheckName(scenario, check.name),
   });
 
+/** Up to 0.10.0, a limit that a run met under an overload was also listed as unchecked. */
+export const hasSteadyState = ({ evidence }: { readonly evidence?: RunEvidence | undefined }) =>
+  evidence?.unchecked?.some((each) => "steadyState" in each) === true;
+
 export const renameUnchecked = (scenario: string) =>
-  convertEach((each: UncheckedExpectation) =>
-    convertFields(renameCheck(scenario)(each), {
-      steadyState: (state) => ({ ...state, metric: toStandardMetric(state.metric) }),
+  convertEach(
+    ({ steadyState, ...each }: UncheckedExpectation & { readonly steadyState?: object }) => ({
+      ...renameCheck(scenario)(each),
+      ...(steadyState && { label: `${each.label} in the steady state` }),
     }),
   );
 

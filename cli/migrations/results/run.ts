@@ -11,10 +11,13 @@ import type {
 import { toStandardCase, toStandardSystem } from "../case-names.ts";
 import { hasOldNames, migrateCheckName } from "../stored-names.ts";
 import { migrateCase, migrateCheck } from "./case-result.ts";
-import { convertEach, convertFields, renameKeys, renameSetting } from "./names.ts";
+import { convertEach, convertFields, hasSteadyState, renameKeys, renameSetting } from "./names.ts";
+
+const isOld = (result: RunResult): boolean =>
+  hasOldNames(result) || result.cases.some(hasSteadyState);
 
 export function migrateResult(result: RunResult): RunResult {
-  if (!hasOldNames(result)) return result;
+  if (!isOld(result)) return result;
   const rename = (name: string) => renameCase(result, name);
   const migrateCases = convertEach((each: CaseResult) => migrateNamedCase(result.scenario, each));
   // Only the worst case had a capacity answer.
@@ -40,7 +43,7 @@ export function migrateResult(result: RunResult): RunResult {
 }
 
 export function migrateRecording(recording: RunRecording): RunRecording {
-  if (!hasOldNames(recording.result)) return recording;
+  if (!isOld(recording.result)) return recording;
   const { scenario, cases: storedCases } = recording.result;
   const result = migrateResult(recording.result);
   return convertFields(recording, {

@@ -1,4 +1,5 @@
 import type { RunResult } from "../../../properties/results/run-result.ts";
+import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import type { FileRun } from "./file-run.test-helper.ts";
 
 /** Longer runs would cost more than several new files. */
@@ -20,9 +21,14 @@ export async function* checkOverload({
   };
   const first = await rerun("run", file, "--json", "--no-shrink");
   if (first.code !== 0 && first.code !== 2) return;
-  const { evidence } = (JSON.parse(first.out) as RunResult).cases[0]!;
-  const { duration } = evidence?.unchecked?.[0]?.steadyState ?? {};
-  if (duration && first.code === 0) yield "exit code 0: with a limit that cannot last";
+  const { cases, sentence, capacity } = JSON.parse(first.out) as RunResult;
+  const isThrottling = cases[0]!.facts?.overloads?.some(({ throttledShare }) => throttledShare);
+  if (isThrottling && first.code === 0) yield "exit code 0: with a limit that cannot last";
+  const planned = await rerun("plan", file, "--json", "--no-report");
+  const plan = planned.code === 0 ? JSON.parse(planned.out) : undefined;
+  if (plan && !plan.unmodeled && plan.monthlyCost !== capacity?.monthlyCost)
+    yield `the run costs ${capacity?.monthlyCost}, and its plan ${plan.monthlyCost}`;
+  const duration = parseDuration(/A duration of (\S+) would/.exec(sentence)?.[1] ?? "");
   if (duration === undefined || duration > maxDuration) return;
   const longer = { ...file, duration: `${duration / 1e6}s` };
   const { code, out, err } = await rerun("run", longer, "--no-shrink", "--quiet");

@@ -17,8 +17,8 @@ import {
   listAssumedConstantKeys,
   listKeyAttributes,
 } from "../../engine/index-keys.ts";
-import { hasOwnLength } from "../../engine/overrides/rate-schedule.ts";
 import type { WorkloadFlagValues } from "../../inputs/workload/workload-flag-parser.ts";
+import { day } from "../load.ts";
 import { describeValues } from "./index-entries.ts";
 import type { PlanInput } from "./input.ts";
 import type { PlanState } from "./setup.ts";
@@ -59,10 +59,10 @@ function listWorkloadDefaults({ input, traffic }: PlanState): readonly Candidate
   return [
     [isFromFlags && isUnset("rate"), "--rate", `Clients send ${rate} requests per second.`],
     [
-      metrics === undefined && overrides.length === undefined && !hasOwnLength(overrides.rate),
+      metrics === undefined && input.lastingWindow !== undefined && input.length === day,
       "--length",
-      "The workload lasts one day.",
-      "one day",
+      "The workload lasts one day. A last rate with a duration, such as 30/s:2h, ends it sooner.",
+      input.periods.length > 1 ? "a load that continues for one day" : "one day",
     ],
     [
       isFromFlags && isUnset("writes") && isUnset("requests"),
@@ -283,22 +283,25 @@ function listIndexDefaults({ input, resources, traffic }: PlanState): readonly C
 }
 
 /** Clients matter only when they retry. */
-function listClientDefaults({ input, context }: PlanState): readonly Candidate[] {
+function listClientDefaults({ input, context, writes }: PlanState): readonly Candidate[] {
   const { client, changes, clients, overrides, log, hasDefaults } = input;
+  const attempts = writes.retries.delays.length + 1;
   const isThrottled = context.limits.length > 0;
+  if (attempts === 1)
+    return [[isThrottled, "--sdk", "Clients make one attempt for each request.", "one attempt"]];
   return [
     [
       isThrottled && changes["client.sdk"] !== undefined,
       "--sdk",
-      `Clients use ${sdks.versions![client.sdk!]}, with up to ${client.attempts} attempts.`,
+      `Clients use ${sdks.versions![client.sdk!]}, with up to ${attempts} attempts.`,
     ],
     [
       isThrottled &&
         changes["client.sdk"] === undefined &&
         changes["client.attempts"] === undefined,
       "--sdk",
-      `Clients use the JavaScript SDK, which makes up to ${client.attempts} attempts.`,
-      `the JavaScript SDK's ${client.attempts} attempts`,
+      `Clients use the JavaScript SDK, which makes up to ${attempts} attempts.`,
+      `the JavaScript SDK's ${attempts} attempts`,
     ],
     [
       isThrottled &&

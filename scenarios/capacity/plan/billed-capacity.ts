@@ -126,6 +126,7 @@ function sumOverRegions(
     read: roundRate(read + (regions - 1) * otherRead),
     write: roundRate(regions * sumBy(capacities, (each) => each.write)),
     basis: capacities[0]!.basis,
+    ...(state.controls.some((it) => it.read ?? it.write ?? it.applied[0]) && { isMean: true }),
   };
 }
 

@@ -4,11 +4,11 @@ import type { DrawnWorkload, RecordedWorkload } from "../../../sim/client/worklo
 import type { Duration } from "../../../sim/kernel/time.ts";
 import type { Config } from "../../../sim/systems/dynamodb/config.ts";
 import type { DescribedTable } from "../../engine/described-table.ts";
-import type { LoadEnding } from "../../engine/overrides/rate-schedule.ts";
 import type { WorkloadOverrides } from "../../engine/overrides/workload-overrides.ts";
 import type { Metrics } from "../../inputs/metrics/metrics-file.ts";
+import type { Load } from "../load.ts";
 
-export interface PlanInput {
+export interface PlanInput extends Load {
   /** The table after the flags are applied. */
   readonly table: DescribedTable;
   /** The table before the flags are applied, which is the one that recorded any metrics. */
@@ -29,11 +29,9 @@ export interface PlanInput {
   readonly metrics: Metrics | undefined;
   readonly isPreset: boolean;
   readonly scale: number;
-  /** The duration of a generated workload. */
+  /** The period of a generated workload that is planned. */
   readonly length: Duration;
-  /** Of a generated workload. */
-  readonly ending: LoadEnding;
-  /** The rate at the start, relative to that of the first step. It is 1 unless the load starts with a ramp. */
+  /** The rate that the table has been serving, relative to that of the first step. */
   readonly firstRateFactor: number;
   readonly clients: number;
   readonly config: Config;

@@ -7,7 +7,7 @@ import type { ReachedLimit } from "../../../properties/capacity/capacity-plan.ts
 import { type ExceededLimit, throttle } from "../../../sim/systems/dynamodb/admission/throttles.ts";
 import { findDominantKey } from "./partitions.ts";
 import type { Resource } from "./resource.ts";
-import type { Throughput } from "./throughput.ts";
+import { getHighestRate, type Throughput } from "./throughput.ts";
 import { type TimeStep, toMicroseconds } from "./timeline.ts";
 import type { LargeRead } from "./traffic/traffic.ts";
 
@@ -30,7 +30,27 @@ interface LimitRecord extends Omit<ReachedLimit, "until" | "throttledAttempts"> 
   until: number;
   throttledAttempts: number;
   isMasked?: true;
+  /** The latest period of throttling, and the one with the most throttled attempts. */
+  period?: Period;
+  worst?: Period;
 }
+
+/** Throttling without a pause of more than `maxPause`. Times are in µs. */
+interface Period {
+  readonly from: number;
+  attempts: number;
+  /** The latest stretch with one demand and limit, and the one whose demand exceeded it by most units. */
+  stretch?: Stretch;
+  worst?: Stretch;
+}
+
+interface Stretch extends Pick<ReachedLimit, "limit" | "demand" | "key"> {
+  excess: number;
+}
+
+const maxPause = 60_000_000;
+/** Values within this factor are alike, so the earlier one is reported. */
+const margin = 1.05;
 
 /** A time step, and the limits that have been reached up to it. */
 export interface StepLog extends TimeStep {
@@ -59,10 +79,56 @@ export function recordThrottling(
     record = createRecord(bottleneck, kind, arrivals, context);
     log.push(record);
   }
+  if (record.period === undefined || toMicroseconds(now) > record.until + maxPause)
+    record.period = { from: findStart(bottleneck, arrivals, context), attempts: 0 };
+  extendPeriod(record.period, bottleneck, arrivals, step);
+  record.period.attempts += attempts;
+  if (record.period.attempts >= margin * (record.worst?.attempts ?? 0))
+    record.worst = record.period;
   record.until = toMicroseconds(now + step);
   record.throttledAttempts += attempts;
   throughput.throttleEvents += attempts;
   return record.from;
+}
+
+function extendPeriod(
+  period: Period,
+  bottleneck: Bottleneck,
+  arrivals: number,
+  step: number,
+): void {
+  const { limit, demand } = measureLimit(bottleneck, arrivals, step);
+  const { stretch: last } = period;
+  const isAlike =
+    last?.limit === limit && demand < margin * last.demand && last.demand < margin * demand;
+  const stretch = isAlike ? last : { limit, demand, ...findHotKey(bottleneck), excess: 0 };
+  stretch.excess += (demand - limit) * step;
+  period.stretch = stretch;
+  if (period.worst === undefined || stretch.excess > Math.max(0, period.worst.excess))
+    period.worst = stretch;
+}
+
+function measureLimit(bottleneck: Bottleneck, arrivals: number, step: number) {
+  const { resource, throughput, isPartition, cost } = bottleneck;
+  const { direction, partitionLimit, rate } = throughput;
+  const share = isPartition ? resource.partitions[direction][0]![direction] : 1;
+  return {
+    limit: isPartition ? partitionLimit : rate,
+    demand: roundRate((arrivals * cost * share) / step),
+  };
+}
+
+function findHotKey({ resource, throughput: { direction }, isPartition }: Bottleneck) {
+  const key = isPartition
+    ? findDominantKey(resource.partitions[direction][0]!, direction)
+    : undefined;
+  return key !== undefined && { key };
+}
+
+/** Throttling starts when the excess has used up the burst capacity and the queues. */
+function findStart({ capacity, sustained }: Bottleneck, arrivals: number, { now, step }: TimeStep) {
+  const part = arrivals > capacity ? Math.max(0, capacity - sustained) / (arrivals - sustained) : 0;
+  return toMicroseconds(now + part * step);
 }
 
 function findRecord(log: LimitRecord[], throughput: Throughput, kind: ReachedLimit["kind"]) {
@@ -135,29 +201,23 @@ export function recordMaskedLimits(
       demand: roundRate((demand * key[direction]) / key.parts),
     });
   }
-  const { capacity } = resource.spec;
-  const policy = capacity.mode === "provisioned" ? capacity.scaling?.[direction] : undefined;
-  const canGrow =
-    exceeded.limit === "key-range" ||
-    (exceeded.limit === "provisioned" && rate < (policy?.most ?? 0));
+  const canGrow = rate < getHighestRate(throughput, resource.spec, context.config);
   if (!canGrow && overdraft > bucketSize + resource.maxBacklog && demand > rate) {
     recordMasked(limitKinds[exceeded.limit]);
   }
 }
 
 function createRecord(
-  { resource, throughput, isPartition, capacity, sustained, cost }: Bottleneck,
+  bottleneck: Bottleneck,
   kind: ReachedLimit["kind"],
   arrivals: number,
-  { now, step }: TimeStep,
+  time: TimeStep,
 ): LimitRecord {
+  const { resource, throughput, isPartition, cost } = bottleneck;
   const { direction, exceeded } = throughput;
-  const busiest = resource.partitions[direction][0]!;
-  const key = isPartition ? findDominantKey(busiest, direction) : undefined;
   const limit: ExceededLimit = isPartition ? { mode: exceeded.mode, limit: "key-range" } : exceeded;
-  // Throttling starts when the excess has used up the burst capacity and the queues.
-  const unthrottledPart =
-    arrivals > capacity ? Math.max(0, capacity - sustained) / (arrivals - sustained) : 0;
+  const { capacity } = resource.spec;
+  const isScaled = kind === "provisioned" && "scaling" in capacity && capacity.scaling?.[direction];
   return {
     throughput,
     cost,
@@ -166,10 +226,10 @@ function createRecord(
     resourceKind: resource.kind,
     direction,
     kind,
-    ...(key !== undefined && { key }),
-    limit: isPartition ? throughput.partitionLimit : throughput.rate,
-    demand: roundRate(((arrivals * cost) / step) * (isPartition ? busiest[direction] : 1)),
-    from: toMicroseconds(now + unthrottledPart * step),
+    ...findHotKey(bottleneck),
+    ...measureLimit(bottleneck, arrivals, time.step),
+    ...(isScaled && { scalingMaximum: getHighestRate(throughput, resource.spec, time.config) }),
+    from: findStart(bottleneck, arrivals, time),
     until: 0,
     throttledAttempts: 0,
   };
@@ -187,6 +247,11 @@ const isEventualReadLimit = (limit: ReachedLimit, strongShare: number): boolean 
   limit.limit < measuredPartitionReads &&
   (strongShare === 0 || limit.resourceKind === "gsi");
 
+function describeWorstPeriod({ key: _, ...reached }: ReachedLimit, { from, worst }: Period) {
+  const { excess: _excess, ...values } = worst!;
+  return { ...reached, ...values, ...(from > reached.from && { worstFrom: from }) };
+}
+
 /** Lists the limits that throttled an attempt or were masked, with the most throttling first. */
 export const listReachedLimits = (
   log: LimitRecord[],
@@ -194,8 +259,8 @@ export const listReachedLimits = (
 ): readonly ReachedLimit[] =>
   log
     .filter(({ throttledAttempts, isMasked }) => throttledAttempts > 1e-3 || isMasked)
-    .map(({ throughput: _, cost: _cost, isMasked: _masked, ...limit }) => ({
-      ...limit,
+    .map(({ throughput: _, cost: _cost, isMasked: _masked, period: _period, worst, ...limit }) => ({
+      ...(worst && !limit.largeRequest ? describeWorstPeriod(limit, worst) : limit),
       ...(isEventualReadLimit(limit, strongShare) && { measuredLimit: measuredPartitionReads }),
       from: limit.largeRequest ? Math.min(limit.from, limit.until) : limit.from,
       throttledAttempts: Math.max(0, Math.ceil(limit.throttledAttempts - 1e-3)),

@@ -19,7 +19,6 @@ import {
   averageItemBytes,
   describedTableKeys,
 } from "../../engine/described-table.ts";
-import { endsSteadily, findEnding, hasOwnLength } from "../../engine/overrides/rate-schedule.ts";
 import { topologyPaths } from "../../engine/overrides/topology-changes.ts";
 import {
   applyWorkloadOverrides,
@@ -39,7 +38,8 @@ import {
 } from "../../inputs/workload/workload-flag-parser.ts";
 import { workloadOptions } from "../../inputs/workload/workload-options.ts";
 import { deployTable } from "../../systems/dynamodb/table-deployment.ts";
-import { computeFirstRateFactor, findDemandEnding, inferOverrides, mergeGroups } from "./demand.ts";
+import { continueDemand, day, defineCaseLoad, defineLoad, recordingWindow } from "../load.ts";
+import { computeFirstRateFactor, inferOverrides, mergeGroups } from "./demand.ts";
 import type { PlanInput } from "./input.ts";
 
 /** The workload of a plan. Without `metrics` and `workload`, it is generated from the flags. */
@@ -76,14 +76,12 @@ export interface CaseOptions extends PlanOptions {
   readonly edit?: (load: WorkloadFlagValues) => Pick<CaseOptions, "table" | "demand" | "stated">;
   /** The table on which `metrics` were recorded. Default: `table`. */
   readonly definition?: Partial<DescribedTable>;
-  /** Plans only the duration of the scenario, even if its load could continue. */
-  readonly endsWithScenario?: true;
   /** The parts of the scenario that the plan leaves out, and that could change its answer. */
   readonly unmodeled?: readonly string[] | undefined;
 }
 
 export const planKeys: OptionKeys<PlanOptions> = {
-  ...{ demand: false, stated: false, endsWithScenario: false, unmodeled: false },
+  ...{ demand: false, stated: false, unmodeled: false },
   ...{ edit: false, definition: false },
   load: true,
   metrics: true,
@@ -103,8 +101,6 @@ export const countClientRegions = ({
   strong,
 }: Partial<DescribedTable>): number =>
   everywhere && regions ? regions.filter((name) => name !== strong?.witness).length : 1;
-
-const day = 86_400_000_000 as Duration;
 
 /** With a value of 0, nothing would be served, or partitions would split without end. */
 const positiveSettings = [
@@ -150,28 +146,24 @@ export function resolveInput(described: Partial<DescribedTable>, options: CaseOp
   if (table.everywhere && table.regions === undefined) throw new RangeError(allRegionsRequirement);
   const deployment = deployTable(table, { changes });
   const { topology } = deployment;
-  const merged = demand && mergeGroups(demand, table.regions);
+  const log = given !== undefined && isRecorded(given) ? given : undefined;
+  // Without a scenario, `--duration` ends the load.
+  const { rate = [], length: until = Number.POSITIVE_INFINITY } = flags;
+  const { periods, lastingWindow } = demand
+    ? defineCaseLoad(demand)
+    : defineLoad([{ rate, from: 0, until }], flags.length);
+  const length = periods.at(-1) as Duration;
+  const merged = demand && mergeGroups(continueDemand(demand, length), table.regions);
   const workloads = merged?.workloads ?? [createTableWorkload(table)];
   const stated = options.stated && parseWorkloadFlags(options.stated).load;
-  const { rate = stated?.rate } = flags;
-  const isSteady = rate ? endsSteadily(rate) : merged?.isSteady;
-  // A steady load continues for a day, because burst capacity and queues hide an overload in a
-  // short run. Any other load keeps the length of its scenario.
-  const continues = demand && isSteady && demand.length < day && !options.endsWithScenario;
-  const keepsLength = demand && !hasOwnLength(rate) && !continues;
-  const timing = {
-    ...(rate && { rate }),
-    ...(keepsLength && { length: demand.length as Duration }),
-  };
   const applied = workloads.map((workload) =>
     applyWorkloadOverrides(scenario({ name: "", topology, workload, duration: day, cases: [] }), {
       ...(metrics && {
         itemBytes: inferItemSize(metrics, averageItemBytes(table)),
         keys: defaultMetricsKeys,
       }),
-      ...(!hasOwnLength(rate) && { length: day }),
-      ...timing,
       ...flags,
+      length,
     }),
   );
   const tenants = applied.map(({ workload }) => workload as DrawnWorkload);
@@ -195,26 +187,21 @@ export function resolveInput(described: Partial<DescribedTable>, options: CaseOp
     table,
     definition,
     isResized: definition.capacity === undefined && table.capacity !== defaultTable.capacity,
-    overrides: Object.assign({}, ...(stated ? [stated] : inferred), timing, flags),
+    overrides: Object.assign({}, ...(stated ? [stated] : inferred), flags),
     workload: isPreset ? { ...given, ...(attributes && { attributes }) } : generated,
     tenants,
     regionShare: merged?.regionShare ?? { kind: "open", perSecond: 1 / countClientRegions(table) },
     unmodeled: merged?.unmodeled ?? [],
     hasDefaults: !isPreset && (demand === undefined || stated !== undefined),
-    log: given !== undefined && isRecorded(given) ? given : undefined,
+    log,
     metrics,
     isPreset,
     scale,
-    length: applied[0]!.duration,
-    ending: isPreset
-      ? "open"
-      : rate
-        ? findEnding(rate)
-        : demand
-          ? findDemandEnding(demand)
-          : "endless",
+    length,
+    periods,
+    lastingWindow: (log ?? metrics) ? recordingWindow : lastingWindow,
     firstRateFactor: computeFirstRateFactor(
-      demand && !rate ? demand.groups.flatMap((it) => (it.from > 0 ? [] : it.workload)) : tenants,
+      demand ? demand.groups.flatMap((it) => (it.from > 0 ? [] : it.workload)) : tenants,
     ),
     clients:
       flags.clients ??

@@ -1,9 +1,9 @@
 /** The capacity with which a table meets the start of a workload. */
 
-import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
 import type { DescribedCapacity, DescribedTable } from "../../engine/described-table.ts";
 import { InputError } from "../../inputs/parsing.ts";
 import { pickQuotas } from "../../systems/dynamodb/table-deployment.ts";
+import { recordingWindow } from "../load.ts";
 import { computeSustainedCapacity } from "./alarms.ts";
 import type { PlanInput } from "./input.ts";
 import { type CaseOptions, resolveInput } from "./options.ts";
@@ -72,9 +72,6 @@ function mapCapacities<Table extends Partial<DescribedTable>>(
   return { ...table, capacity: convert(table.capacity!, 0), ...(indexes && { indexes }) };
 }
 
-/** A request log is too uneven for one second to stand for its first or last rate. */
-export const logWindowSeconds = 60;
-
 /** Returns the table with the capacity and the burst capacity that its first rate leaves. */
 export function serveFirstRate(input: PlanInput, traffic: Traffic): DescribedTable {
   const { table } = input;
@@ -101,7 +98,7 @@ function listFirstDemands(input: PlanInput, traffic: Traffic): readonly ByDirect
   while (
     log !== undefined &&
     startSegments < ends.length &&
-    ends[startSegments]! <= logWindowSeconds
+    ends[startSegments]! <= recordingWindow / 1e6
   )
     startSegments += 1;
   const segments = Array.from({ length: startSegments }, (_, segment) => segment);
@@ -126,26 +123,17 @@ function listFirstDemands(input: PlanInput, traffic: Traffic): readonly ByDirect
   ];
 }
 
-/**
- * A rate below the capacity leaves full burst capacity. That could hide a lasting overload, so only
- * a finite load gets it, and one whose overload a run reports.
- */
+/** A rate below the capacity leaves full burst capacity. A load that is partly unknown gets none. */
 function saveBurst(
   { savedBurst: _, ...capacity }: DescribedCapacity,
   demand: ByDirection,
-  { log, ending, firstRateFactor, tenants, unmodeled }: PlanInput,
+  { firstRateFactor, unmodeled }: PlanInput,
 ): DescribedCapacity {
-  const hasEnd = log !== undefined || ending === "job";
   if (capacity.mode !== "provisioned" || unmodeled.length > 0) return capacity;
-  if (!hasEnd && ending !== "endless") return capacity;
   const isBelow = (direction: keyof ByDirection) =>
     firstRateFactor * demand[direction] < (1 - 1e-9) * (capacity[direction] ?? 1);
-  const read = isBelow("read") && (hasEnd || !tenants.some(readsRanges));
-  return { ...capacity, savedBurst: { read, write: isBelow("write") } };
+  return { ...capacity, savedBurst: { read: isBelow("read"), write: isBelow("write") } };
 }
-
-/** After a day of inserts, a query or scan costs far more than it does in a run. */
-export const readsRanges = ({ mix }: DrawnWorkload): boolean => Boolean(mix.query || mix.scan);
 
 /** Removes noise from the first data point, by averaging it with up to four similar ones after it. */
 function averageFirstLevel(rates: Float64Array): number {

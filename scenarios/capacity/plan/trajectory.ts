@@ -2,8 +2,7 @@
 
 import type { Flow } from "./flows.ts";
 import { countActiveQueues, type PlanState } from "./setup.ts";
-import { listCapacityShortages, listShardShortages, type Shortage } from "./shortages.ts";
-import { findWorst } from "./streams/stream-backlog.ts";
+import type { Shortage } from "./shortages.ts";
 import { sumBy } from "./timeline.ts";
 
 /** Each list has one value for each of the `times` of its trajectory. */
@@ -22,18 +21,12 @@ export class Trajectory {
   readonly indexes: QueueTotals[] = [];
   /** The entries in the longest queue from one partition to one GSI. */
   readonly longestIndexQueue = [0];
-  readonly stream = createQueueTotals();
-  /** The highest age of an unprocessed record so far, in seconds. */
-  readonly streamAge = [0];
-  readonly streamDiscarded = [0];
-  /** These fields describe the last step. */
+  /** One for each consumer. `age` is the highest age of an unprocessed record so far, in seconds. */
+  readonly streams: (QueueTotals & Readonly<Record<"age" | "discarded", number[]>>)[] = [];
   shortages: readonly Shortage[] = [];
-  worstShard: Shortage | undefined;
-  /** The share of the stream's records that go to shards with a shortage. */
-  laggingShare = 0;
   private servedWrites = 0;
 
-  record(state: PlanState, isLast: boolean): void {
+  record(state: PlanState): void {
     const { context, reads, gsiReads, writes, stream } = state;
     this.times.push(context.now + context.step);
     recordRequests(this.read, [reads, ...gsiReads]);
@@ -53,15 +46,14 @@ export class Trajectory {
     this.servedWrites = writes.served;
     this.throttledByGsi.push(throttledByGsi);
     this.longestIndexQueue.push(maxBacklog && maxBacklog / countActiveQueues(writes.resource));
-    this.stream.arrived.push(findWorst(stream, "records"));
-    this.stream.backlog.push(findWorst(stream, "backlog"));
-    this.streamAge.push(findWorst(stream, "maxAge"));
-    this.streamDiscarded.push(findWorst(stream, "discarded"));
-    if (!isLast) return;
-    this.shortages = listCapacityShortages(state);
-    const shards = listShardShortages(state);
-    this.worstShard = shards[0];
-    this.laggingShare = sumBy(shards, ({ demand }) => demand / findWorst(stream, "lastDemand"));
+    for (const [position, consumer] of stream?.consumers.entries() ?? []) {
+      this.streams[position] ??= { ...createQueueTotals(), age: [0], discarded: [0] };
+      const { arrived, backlog, age, discarded } = this.streams[position]!;
+      arrived.push(consumer.records);
+      backlog.push(consumer.backlog);
+      age.push(consumer.maxAge);
+      discarded.push(consumer.discarded);
+    }
   }
 
   /** Returns the value of one of its lists at a time. */

@@ -44,6 +44,7 @@ export function shortenScenario(scenario: Scenario, length: Duration): Scenario 
   });
   return {
     ...shorten(truncateTimeline(scenario, scenario, length)),
+    ...(scenario.file?.sizeError && { file: { ...scenario.file, sizeError: undefined } }),
     cases: scenario.cases.map((each) =>
       shorten(truncateCase(modifyCase(each, "workload"), scenario, length)),
     ),

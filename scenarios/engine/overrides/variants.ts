@@ -34,6 +34,8 @@ export interface ScenarioOrigin {
   readonly editsCaseValues?: true;
   readonly controls?: readonly Control[];
   readonly hasSeeds: boolean;
+  /** The error for a command that simulates the file, if its workload is too large for a run. */
+  readonly sizeError?: { readonly position: string; readonly reason: string } | undefined;
   readonly failureRates?: FailureRates;
   /** False if the expectations can hold although a fault had no effect. */
   readonly requireFaultEffects?: boolean;

@@ -79,7 +79,7 @@ export function readUpdates(value: Scalar): readonly DescribedUpdate[] | undefin
 }
 
 /** 31 days, in microseconds. */
-const maxDuration = 31 * 86_400_000_000;
+export const maxDuration = 31 * 86_400_000_000;
 
 export function readLength(value: Scalar, min = 1): Duration | undefined {
   if (typeof value === "number") return undefined;

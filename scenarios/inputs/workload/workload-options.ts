@@ -23,7 +23,7 @@ export const workloadOptions = {
       "a request rate such as 5000/s, a ramp such as 0..4000/s, or phases such as 0/s:5min,80/s:1min, which repeat if they end with ,repeat; at most 100M/s",
     summary: "the request rate: 5000/s, a ramp 0..4000/s, or phases 0/s:5min,80/s:1min[,repeat]",
     details:
-      "It is the total of all clients, and can be written as `5k/s` or `300k/min`. The last phase needs no duration. Phases that end with `repeat` start again until `--duration` is over: `100/s:55min,5000/s:5min,repeat` is an hourly job.",
+      "It is the total of all clients, and can be written as `5k/s` or `300k/min`. The last phase needs no duration, and then lasts. Phases that end with `repeat` start again until `--duration` is over: `100/s:55min,5000/s:5min,repeat` is an hourly job.",
     default: "`200/s`",
     parts: "list",
   },

@@ -61,7 +61,8 @@ export function computeBilledCapacity(
     }
   }
   const basis = modes.size > 1 ? "both" : modes.has("provisioned") ? "bought" : "needed";
-  return { ...sum, basis };
+  const isMean = history.changes.some(({ at }) => at < history.length);
+  return { ...sum, basis, ...(isMean && { isMean }) };
 }
 
 /**

@@ -38,8 +38,8 @@ export interface ConsumerBacklog {
   behindSince: number | undefined;
   /** The start of the first backlog that lost records. */
   losingSince: number | undefined;
-  /** Whether the backlog failed to shrink in the last step that had new records. */
-  isFallingBehind: boolean;
+  /** The backlog in which a record waited longest, with that wait. It has no end while it lasts. */
+  delay: { readonly from: number; readonly until?: number; readonly age: number } | undefined;
   /** The seconds until the backlog is gone without new records, or infinity if some would be lost. */
   drainTime: number;
 }
@@ -77,7 +77,7 @@ export const createStreamState = (
     maxAge: 0,
     behindSince: undefined,
     losingSince: undefined,
-    isFallingBehind: false,
+    delay: undefined,
     drainTime: 0,
   })),
   recordBytes,
@@ -89,7 +89,7 @@ export const createStreamState = (
 /** Returns the highest value among the consumers, or 0 without a stream. */
 export const findWorst = (
   stream: StreamState | undefined,
-  field: "records" | "lastDemand" | "backlog" | "expired" | "discarded" | "maxAge",
+  field: "backlog" | "expired" | "discarded" | "maxAge",
 ): number => stream?.consumers.reduce((max, each) => Math.max(max, each[field]), 0) ?? 0;
 
 /** Returns the records per second that a consumer processes in a partition's shard. */
@@ -250,12 +250,18 @@ function advanceConsumer(
   const until = now + step;
   if (spec.window && records > 0)
     consumer.maxAge = Math.max(consumer.maxAge, computeBatchWait(consumer, partitions));
-  let [backlog, lost, drainTime, isGrowing] = [0, 0, 0, false];
+  let [backlog, lost, drainTime, catchUpTime] = [0, 0, 0, 0];
   for (let rank = 0; rank < partitions.length; rank += 1) {
     const partition = partitions[rank]!;
     const arriving = records * partition.write;
     const processable = getShardRate(stream, consumer, partition, config) * step;
-    if ((partition.queues?.[position]?.backlog ?? 0) + arriving <= processable) {
+    const queued = partition.queues?.[position]?.backlog ?? 0;
+    if (queued + arriving <= processable) {
+      if (queued > 0) {
+        catchUpTime = Math.max(catchUpTime, (queued / (processable - arriving)) * step);
+        // The newest queued record waits for all others.
+        consumer.maxAge = Math.max(consumer.maxAge, (queued / processable) * step);
+      }
       if (partition.queues) partition.queues[position] = undefined;
       if (mayStopEarly && arriving * parallel <= processable) break;
       continue;
@@ -268,15 +274,17 @@ function advanceConsumer(
     const age = until - (queue.waiting[0]?.from ?? until);
     consumer.maxAge = Math.max(consumer.maxAge, Math.min(age, ageLimit));
     lost += removeOldest(queue, Infinity, until - ageLimit);
-    isGrowing ||= arriving > processable;
     backlog += queue.backlog;
     if (queue.backlog > 0) drainTime = Math.max(drainTime, (queue.backlog / processable) * step);
   }
   consumer[maxAge < config.streamRetention ? "discarded" : "expired"] += lost;
   if (lost > 0) consumer.losingSince ??= consumer.behindSince ?? now;
+  if (backlog > 0) consumer.behindSince ??= now;
+  const { behindSince: from, delay, maxAge: age } = consumer;
+  // Of several backlogs that are nearly alike, the first is reported.
+  if (from !== undefined && (from === delay?.from || age > 1.01 * (delay?.age ?? 0)))
+    consumer.delay = { from, age, ...(backlog === 0 && { until: now + catchUpTime }) };
   if (backlog === 0) consumer.behindSince = undefined;
-  else consumer.behindSince ??= now;
-  if (records > 0 || backlog === 0) consumer.isFallingBehind = isGrowing;
   consumer.backlog = backlog;
   consumer.drainTime = drainTime > ageLimit ? Infinity : drainTime;
 }

@@ -1,10 +1,11 @@
 /** Decides whether the consumers of a plan keep up, or whether the table file leaves that open. */
 
 import type { CapacityPlan, StreamBacklog } from "../../../../properties/capacity/capacity-plan.ts";
+import { findExceededTimeout } from "../../../../sim/systems/dynamodb/streams/consumer/spec.ts";
 import type { TableNote } from "../../../engine/table-note.ts";
 import { isConsumerNote } from "../../../engine/unresolved-values.ts";
 import type { PlanState } from "../setup.ts";
-import { listShardShortages } from "../shortages.ts";
+import type { Shortage } from "../shortages.ts";
 import { toMicroseconds } from "../timeline.ts";
 import {
   type ConsumerBacklog,
@@ -19,18 +20,22 @@ const kinesisShard = { records: 1_000, bytes: 1_048_576 };
 /** These options do not change how many records a consumer can process. */
 const neutralOptions: readonly TableNote["option"][] = ["window", "retries"];
 
-/** @param planWithStream plans the same workload as if the table surely had a stream */
+/**
+ * Also returns the shortages without those of the consumers whose outcome is in doubt.
+ *
+ * @param planWithStream plans the same workload as if the table surely had a stream
+ */
 export function describeStreamOutcome(
   state: PlanState,
+  shortages: readonly Shortage[],
   planWithStream: () => CapacityPlan,
-): Pick<CapacityPlan, "stream" | "missingConsumers"> {
+): Pick<CapacityPlan, "stream" | "missingConsumers"> & { readonly shortages: readonly Shortage[] } {
   const { stream, input, writes } = state;
   const notes = writes.requests > 0 ? (input.table.noteDetails ?? []) : [];
   const consumers = stream?.consumers ?? [];
-  // The consumers go on after a job has ended.
-  const isJob = input.ending === "job" && !(input.log ?? input.metrics);
-  const drained = consumers.filter(({ drainTime }) => isJob && drainTime < Infinity);
-  const stuck = consumers.filter((it) => it.isFallingBehind && !drained.includes(it));
+  const getConsumer = ({ consumer }: Shortage) => consumer && consumers[consumer.position];
+  const overloaded = shortages.flatMap((each) => getConsumer(each) ?? []);
+  const stuck = [...overloaded, ...consumers.filter(({ drainTime }) => drainTime === Infinity)];
   const late = [...stuck, ...consumers.filter(hasLostRecords)];
   const listDoubts = (consumer: ConsumerBacklog) =>
     notes.filter(
@@ -45,7 +50,8 @@ export function describeStreamOutcome(
     return plan.missingConsumers !== undefined || plan.stream?.fallsBehindAt !== undefined;
   };
   // One consumer that surely falls behind decides the answer.
-  const surelyLate = ofStream.length === 0 && late.find((each) => listDoubts(each).length === 0);
+  const isSure = (each: ConsumerBacklog) => ofStream.length === 0 && listDoubts(each).length === 0;
+  const surelyLate = late.find(isSure);
   const doubts = surelyLate
     ? []
     : [
@@ -53,9 +59,11 @@ export function describeStreamOutcome(
         ...consumers.flatMap(listDoubts),
         ...(ofStream.length > 0 && isStreamInDoubt() ? ofStream : []),
       ];
-  const worst = surelyLate || late[0];
+  const worst = surelyLate ?? late[0];
+  const shard = worst && shortages.find((each) => getConsumer(each) === worst);
   return {
-    ...(stream && { stream: describeBacklog(state, drained, worst, stuck.includes(worst!)) }),
+    shortages: shortages.filter((each) => !each.consumer || isSure(getConsumer(each)!)),
+    ...(stream && { stream: describeBacklog(state, worst, stuck.includes(worst!), shard) }),
     ...(doubts.length > 0 && { missingConsumers: [...new Set(doubts.map((it) => it.missing!))] }),
   };
 }
@@ -89,35 +97,45 @@ function canDecide(
 }
 
 function describeBacklog(
-  state: PlanState,
-  drained: readonly ConsumerBacklog[],
+  { stream, backlogs, input, traffic: { timeline } }: PlanState,
   late: ConsumerBacklog | undefined,
   isStuck: boolean,
+  shard: Shortage | undefined,
 ): StreamBacklog {
-  const { stream, backlogs, input } = state;
   const { records, consumers } = stream!;
-  const maxAge = Math.max(findWorst(stream, "maxAge"), ...drained.map((it) => it.drainTime));
+  // The consumers go on after a load has ended.
+  const getDrainTime = ({ drainTime }: ConsumerBacklog) =>
+    input.lastingWindow === undefined && drainTime < Infinity ? drainTime : 0;
+  const getAge = (each: ConsumerBacklog) => Math.max(each.maxAge, getDrainTime(each));
+  const slowest = consumers.reduce((max, each) => (getAge(each) > getAge(max) ? each : max));
   const discarded = Math.round(findWorst(stream, "discarded"));
   const readerWait = computeReaderWait(stream!, input.config);
-  const [shard] = isStuck ? listShardShortages(state) : [];
+  const shown =
+    late ?? consumers.filter((it) => it.delay).sort((one, other) => getAge(other) - getAge(one))[0];
+  const delay = isStuck ? undefined : shown?.delay;
+  const drainTime = shown && getDrainTime(shown);
+  const until = delay?.until ?? (drainTime && timeline.ends[timeline.ends.length - 1]! + drainTime);
+  const exceededTimeout = late && findExceededTimeout(late.spec, input.config);
   return {
     records: Math.round(records),
     backlog: backlogs,
-    maxAge: toMicroseconds(maxAge) + readerWait,
+    maxAge: toMicroseconds(getAge(slowest)) + readerWait,
     ...(readerWait > 0 && { readerWait }),
     expired: Math.round(findWorst(stream, "expired")),
     ...(discarded > 0 && { discarded }),
-    ...(late && {
-      fallsBehindAt: toMicroseconds(late.losingSince ?? late.behindSince ?? 0),
-      ...(shard && {
+    ...(late && { fallsBehindAt: toMicroseconds(late.losingSince ?? late.behindSince ?? 0) }),
+    ...(late && !isStuck && { catchesUp: true }),
+    ...(isStuck &&
+      (shard ?? exceededTimeout) && {
         worstShard: {
-          demand: shard.demand,
-          supply: shard.supply,
-          ...(shard.exceededTimeout && { exceededTimeout: shard.exceededTimeout }),
+          demand: shard?.demand ?? late!.peakDemand,
+          supply: shard?.supply ?? 0,
+          ...(exceededTimeout && { exceededTimeout }),
         },
       }),
-      ...(!isStuck && { catchesUp: true }),
-      ...(consumers.length > 1 && { consumer: late.spec.name }),
+    ...(delay && {
+      delay: { from: toMicroseconds(delay.from), ...(until && { until: toMicroseconds(until) }) },
     }),
+    ...(shown && consumers.length > 1 && { consumer: shown.spec.name }),
   };
 }

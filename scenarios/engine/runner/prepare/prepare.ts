@@ -11,6 +11,7 @@ import { hasName } from "../../../../sim/parts/settings/setting.ts";
 import { expandProfiles } from "../../overrides/profiles.ts";
 import { applyTopologyChanges, readTopologyChanges } from "../../overrides/topology-changes.ts";
 import { probeCase } from "../../placement.ts";
+import { rejectLargeFile } from "../../run-size.ts";
 import { type Case, resolveScenario, type Scenario, withCaseSetup } from "../../scenario.ts";
 import { type Assembled, assemble } from "./assemble.ts";
 import { getSdkOptions, resolveClientSettings } from "./client-settings.ts";
@@ -48,6 +49,7 @@ export function prepare(
   { seed, changes, workload, roles, onlyValidates, probeLimit }: PrepareOptions,
 ): readonly PreparedCase[] {
   const resolved = resolveScenario(source, { seed, changes });
+  if (roles !== "initial") rejectLargeFile(resolved);
   const { scenario, settings } = applyTopologyChanges(resolved, changes);
   const clientChanges: Record<string, string> = {};
   const systemChanges: Record<string, string> = {};

@@ -82,7 +82,7 @@ const samples: Readonly<Record<string, readonly [option: string, ...before: unkn
   readRequestLog: ["tolerance", []],
   relational: ["witnesses"],
   renderComparison: ["navigation", { version }, ""],
-  renderReport: ["reportOnly", { result: { version } }],
+  renderReport: ["reportOnly", { result: { version, cases: [] } }],
   reordering: ["delay"],
   restart: ["machine"],
   runScenario: ["record", leaderCrash],

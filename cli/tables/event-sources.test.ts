@@ -82,7 +82,7 @@ test("the Serverless Framework's batch of 10 decides a plan, unless function ove
   const fallsBehind = (flags = {}) =>
     planCapacity({
       table: parse(serverless("")),
-      load: { rate: "60/s", writes: "1", keys: "1", length: "1h", ...flags },
+      load: { rate: "60/s", writes: "1", keys: "1", ...flags },
       settings: { consumerProcessingTime: "500ms" },
     }).stream!.fallsBehindAt;
   t.is(fallsBehind(), 0);
@@ -108,7 +108,7 @@ test("a consumer with known settings decides a plan", (t) => {
   const plan = (table: typeof parsed) =>
     planCapacity({
       table,
-      load: { rate: "300/s", writes: "1", keys: "1", length: "1h" },
+      load: { rate: "300/s", writes: "1", keys: "1" },
       settings: { consumerProcessingTime: "500ms" },
     });
   t.is(plan(parsed).missingConsumers, undefined);

@@ -285,7 +285,7 @@ test("the batch size of an event source decides whether its consumer falls behin
   };
   // A call takes 10 ms, so batches of one record sustain 100 writes per second.
   const check = (text: string, flags = {}) =>
-    decide(text, { rate: "150/s", keys: "1", ...flags }, {}, { name: "orders" });
+    decide(text, { rate: "150/s", keys: "1", length: "31d", ...flags }, {}, { name: "orders" });
   t.is(check(create(1)), "No");
   t.is(check(create(1), { function: "batch=2" }), "Yes");
   t.is(check(create(), { function: "batch=1" }), "No");

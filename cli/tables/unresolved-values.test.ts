@@ -94,7 +94,7 @@ test("an unresolved stream matters only if its consumer would fall behind", (t) 
   const text = createService({ ...onDemand, StreamSpecification: open });
   t.is(decide(text, {}, { maxCost: 1_000 }), "Yes");
   const changes = { consumerProcessingTime: "20s" };
-  const load = { rate: "500/s", length: "10min", writes: "1" };
+  const load = { rate: "500/s", writes: "1" };
   const plan = planCapacity({ table: parseTable(text).described, load, settings: changes });
   t.regex(formatPlanAnswer(plan).sentence, /^Unknown\. Whether the stream's consumers keep up/);
   t.is(plan.isTableUnresolved, undefined);

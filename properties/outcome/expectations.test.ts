@@ -4,7 +4,6 @@ import type { Verdict } from "../results/verdict.ts";
 import {
   allowed,
   check,
-  evidence,
   fromRun,
   losing,
   predicted,
@@ -33,7 +32,6 @@ testRule("a lesson has its own answer and met its expectations", fromRun(isLesso
   [[], { ...subject(), verdict: "broken" }, false],
 ]);
 const lossy = losing({ missing: 2 });
-const unchecked = [{ name: "x", label: "X", reason: "", steadyState: { metric: "throttled" } }];
 
 testRule("a verdict that holds explains a bad outcome", fromRun(explainVerdict), [
   [[lossy], { verdict: "broken" }, "The sentence."],
@@ -49,11 +47,6 @@ testRule("a verdict that holds explains a bad outcome", fromRun(explainVerdict),
   ],
   [[{ checks: [violated("loss", allowed)] }], {}, /allows this outcome, because w is 1/],
   [[{}, { failsCapacity: "later" }], { lead: { cases: [1] } }, /do not cover capacity or cost/],
-  [
-    [{ failsCapacity: "later", result: { evidence: evidence({ unchecked }) } }],
-    {},
-    "No check failed.",
-  ],
 ]);
 
 const marked = (verdict: Verdict, text: string, rank: number) => ({

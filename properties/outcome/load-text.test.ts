@@ -13,7 +13,7 @@ import {
 import {
   describeBusiestResource,
   describeReplicaLag,
-  explainOverload,
+  explainTemporaryPass,
   labelOverload,
   listLoadProblems,
 } from "./load-text.ts";
@@ -57,8 +57,12 @@ testRule("only a stuck consumer fails under any load", labelOverload, [
   [{ ...overload, kind: "consumer", supply: 0 }, "orders is stuck on a rejected record"],
 ]);
 
-testRule("the start of throttling is rounded to seconds", explainOverload, [
-  [overload, "orders needs 30 WCU and sustains 20"],
-  [{ ...overload, throttlesAt: 499_999 }, /sustains 20$/],
-  [{ ...overload, throttlesAt: 500_000 }, /, so throttling starts after about 1 s$/],
-]);
+testRule(
+  "a limit that cannot last has the overload, and the run that breaks it",
+  explainTemporaryPass,
+  [
+    [overload, undefined, /: orders needs 30 WCU and sustains 20\. A longer run may break it\./],
+    [{ ...overload, throttlesAt: 499_999 }, 9e6, /sustains 20\. A duration of 9s would break it\./],
+    [{ ...overload, throttlesAt: 500_000 }, 9e6, /, so throttling starts after about 1 s\./],
+  ],
+);

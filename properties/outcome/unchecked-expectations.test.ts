@@ -62,34 +62,6 @@ test("empty runs count once per run, in any order, and only if the check never r
   t.true(summarize(...runs, ["w=3", ["x"]]).every(({ emptyRuns }) => emptyRuns === 0));
 });
 
-const temporary = (metric: string, duration?: number, rest: Partial<UncheckedExpectation> = {}) =>
-  skip({
-    label: metric,
-    reason: "it bursts",
-    steadyState: { metric, ...(duration && { duration }) },
-    ...rest,
-  });
-
-testRule(
-  "a temporary pass names the duration that would break it in every case",
-  (all: UncheckedExpectation[]) => describeUnchecked(all),
-  [
-    [[temporary("p")], ' The limit "p" was met, but may not last: it bursts.'],
-    [
-      [temporary("p", 5e6), temporary("q", 9e6)],
-      ' The limits "p" and "q" were met, but cannot last: it bursts. A duration of 9s would break them. If the load ends, make it a finite job by giving its last rate a duration, as in 30/s:20s.',
-    ],
-    [
-      [temporary("p", 9e6, { scope: "A" }), temporary("p", 5e6, { scope: "B" })],
-      /cannot last for A \(and 1 more\): it bursts. A duration of 9s would break it\. If the load ends/,
-    ],
-    [
-      [temporary("p", undefined, { scope: "A" }), temporary("p", 5e6, { scope: "B" })],
-      /cannot last for B: .* may not last for A: /,
-    ],
-  ],
-);
-
 const skipping = (entry = skip()) => ({ result: { evidence: evidence({ unchecked: [entry] }) } });
 
 testRule("a case is named only if another one ran the check", fromCases(describeUncheckedInRun), [
@@ -99,36 +71,24 @@ testRule("a case is named only if another one ran the check", fromCases(describe
   [[skipping(skip({ isOmitted: true, scope: "MySQL" })), {}], /not checked for MySQL, because/],
 ]);
 
-testRule(
-  "many seeds keep the shortest duration and the first reason in order",
-  (runs: Run[]) => describe(...runs),
+testRule("many seeds keep the first reason in order", (runs: Run[]) => describe(...runs), [
   [
     [
-      [
-        ["", ["x"]],
-        ["", ["x"], temporary("p", 9e6)],
-        ["", ["x"], temporary("p", 5e6, { name: "y" })],
-      ],
-      /A duration of 5s/,
+      ["", [], skip({ reason: "b" })],
+      ["", [], skip({ reason: "a" })],
+      ["", [], skip({ reason: "c" })],
     ],
-    [
-      [
-        ["", [], skip({ reason: "b" })],
-        ["", [], skip({ reason: "a" })],
-        ["", [], skip({ reason: "c" })],
-      ],
-      /because a.$/,
-    ],
-    [[["", [], skip({ scope: "A" })]], /not checked, because/],
-    [
-      [
-        ["w=2", ["x"], skip({ scope: "A" })],
-        ["w=1", ["x"], skip({ scope: "A" })],
-      ],
-      /for A with w=1 and A with w=2,/,
-    ],
+    /because a.$/,
   ],
-);
+  [[["", [], skip({ scope: "A" })]], /not checked, because/],
+  [
+    [
+      ["w=2", ["x"], skip({ scope: "A" })],
+      ["w=1", ["x"], skip({ scope: "A" })],
+    ],
+    /for A with w=1 and A with w=2,/,
+  ],
+]);
 
 test("another scenario does not decide an expectation", (t) => {
   const totals = new UncheckedTotals();

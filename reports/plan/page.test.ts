@@ -46,7 +46,7 @@ test("the page uses CloudWatch's names, and has no check mark beside throttling"
     t.true(page.includes(name), name);
   }
   t.deepEqual(
-    [...page.matchAll(/<section id="([\w-]+)"/g)].map(([, id]) => id),
+    [...page.matchAll(/<(?:section|details class="panel") id="([\w-]+)"/g)].map(([, id]) => id),
     ["capacity", "hot-keys", "stream", "bill", "alternatives", "assumptions"],
   );
   t.notRegex(page, /✔|●|NaN|undefined/);

@@ -7,18 +7,20 @@ import { healthy, overloaded } from "./deployments.test-helper.ts";
 const run = async (description: object) =>
   simulate(await parseScenario(JSON.stringify(description)), { seed: 1 });
 
+const listUnknown = ({ properties }: CaseResult) =>
+  properties.filter(({ verdict, kind }) => kind === "figure" && verdict === "unknown");
+
 for (const [name, description] of Object.entries(healthy))
   test(`no overload: ${name} [slow]`, async (t) => {
     const { verdict, cases } = await run(description);
     t.is(verdict, "holds");
     t.is(cases[0]!.facts!.overloads, undefined);
-    t.is(cases[0]!.evidence!.unchecked, undefined);
   });
 
 const { "slow function with single records": drained, ...others } = overloaded;
 
 test("no duration is promised for a backlog that the end of a run works off [slow]", async (t) => {
-  t.regex((await run(drained)).checkSummary!, /met, but may not last: .* and sustains [\d.]+\.$/);
+  t.regex((await run(drained)).sentence, /is unknown: .* sustains 2\. A longer run may break it/);
   const { metrics } = (await run({ ...drained, duration: "20s" })).cases[0]!;
   t.is(metrics!.streamBacklogAtEnd, 0);
   // About 160 records take 80 s, of which the workload covers 20 s.
@@ -35,7 +37,7 @@ for (const [name, description] of Object.entries(others))
     const failed = longer.cases[0]!.properties.filter((check) => check.verdict === "broken");
     t.deepEqual(
       failed.map((check) => check.name),
-      [cases[0]!.evidence!.unchecked![0]!.name],
+      [listUnknown(cases[0]!)[0]!.name],
     );
   });
 
@@ -49,7 +51,7 @@ const runWrites = (table: object, workload: object, rest = {}) =>
     ...rest,
   });
 
-test("only a limit that the steady state can break gets a caveat", async (t) => {
+test("only a limit that the steady state can break is unknown", async (t) => {
   const { cases } = await runWrites(
     smallIndex,
     { rate: 24, writes: 0.5 },
@@ -70,7 +72,7 @@ test("only a limit that the steady state can break gets a caveat", async (t) => 
     },
   );
   t.deepEqual(
-    cases[0]!.evidence!.unchecked!.map(({ steadyState: it }) => [it!.metric, "duration" in it!]),
+    listUnknown(cases[0]!).map(({ metric, reason }) => [metric, /A duration of/.test(reason)]),
     [
       ["writesServed", true],
       ["indexLagP50", true],
@@ -88,20 +90,20 @@ test("the reads of readBack hide no overload, and count toward its share", async
 test("a GSI without back pressure lags, but throttles nothing", async (t) => {
   const metrics = { requestsThrottled: { max: 0 }, indexLagMax: { max: "5min" } };
   const rest = { settings: { gsiBackPressure: false }, expect: { metrics } };
-  const [{ facts, evidence }] = (await runWrites(smallIndex, {}, rest)).cases as [CaseResult];
-  t.deepEqual(facts!.overloads, [
+  const [result] = (await runWrites(smallIndex, {}, rest)).cases as [CaseResult];
+  t.deepEqual(result.facts.overloads, [
     { kind: "gsi", resource: "GSI by-day", unit: "WCU", demand: 30, supply: 10 },
   ]);
   t.deepEqual(
-    evidence!.unchecked!.map((each) => each.steadyState!.metric),
+    listUnknown(result).map(({ metric }) => metric),
     ["indexLagMax"],
   );
 });
 
-test("queries of a growing table are no overload", async (t) => {
+test("queries of a growing table overload its read capacity", async (t) => {
   const workload = { writes: undefined, requests: "put=1,query=1", keys: 3, sortKeys: "time" };
   const { cases } = await runWrites({ sortKey: "at", wcu: 100, rcu: 100 }, workload);
-  t.is(cases[0]!.facts!.overloads, undefined);
+  t.like(cases[0]!.facts!.overloads, [{ unit: "RCU", supply: 100 }]);
 });
 
 test("only the slow one of two consumers is named", async (t) => {

@@ -36,28 +36,29 @@ const rows: Record<string, Row> = {
     { holds: "all-served" },
   ],
   "an overloading cycle": [{ wcu: "50..51" }, { rate: cycle }, "broken", /^No/],
-  "an overloading cycle in service": [
-    inService,
-    { rate: cycle },
-    "unknown",
-    /^Unknown.* burst capacity/,
-  ],
+  "an overloading cycle in service": [inService, { rate: cycle }, "unknown", /^No.* cannot last/],
+  "a cycle that starts with its burst": [{}, { rate: "30/s:1s,1/s:4s,repeat" }, "holds", /^Yes/],
   "a cycle that saves what it spends": [{}, { rate: "1/s:4s,16/s:1s,repeat" }, "holds", /^Yes/],
-  "a ramp to an overload": [inService, { rate: "1..20/s" }, "unknown", /^Unknown/],
+  "a ramp to an overload": [inService, { rate: "1..20/s" }, "unknown", /^No.* cannot last/],
   "an overloading cycle that retries serve": [
     {},
     { rate: "8/s:4s,28/s:1s,repeat", retries: undefined },
     "unknown",
-    /^Unknown/,
+    /^No.* cannot last/,
   ],
   "a ramp to an overload that retries serve": [
     {},
     { rate: "4..20/s", retries: undefined },
     "unknown",
-    /^Unknown/,
+    /^No.* cannot last/,
   ],
   workers: [{}, { workers: 1, thinkTime: "30ms" }, "broken", /^No/],
-  "workers in service": [inService, { workers: 1, thinkTime: "30ms" }, "unknown", /^Unknown/],
+  "workers in service": [
+    inService,
+    { workers: 1, thinkTime: "30ms" },
+    "unknown",
+    /^No.* cannot last/,
+  ],
 };
 
 for (const [name, [table, workload, verdict, answer, expect = limit]] of Object.entries(rows))

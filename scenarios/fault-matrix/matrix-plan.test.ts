@@ -25,7 +25,7 @@ const plan = (text: string, system?: string) =>
 
 test("an error in a column names the user's file", async (t) => {
   await t.throwsAsync(plan("systems: [mongodb]\nworkload: { rate: 100000/s }\nduration: 2s"), {
-    message: /^a\.yaml, for mongodb: the workload has about 3000000 requests/,
+    message: /^a\.yaml, for mongodb: the workload has about 3,000,000 requests/,
   });
 });
 

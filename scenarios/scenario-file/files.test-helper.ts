@@ -170,8 +170,7 @@ export const inconsistentFiles: readonly (readonly [text: string, error: string]
     "systems: [postgres]\nsettings: {serversPerZone: one}\ntopology: {zones: {a: 3, b: 1}}",
     "3:20: a has no effect on postgres: it uses 1 of these 3 nodes",
   ],
-  [`${mongo}duration: 13h`, "2:11: the workload lasts 13h: expected at most 12h"],
-  [`${mongo}workload: {rate: 1M/s}`, "2:18: the workload has about 30000000 requests"],
+  [`${mongo}duration: 32d`, "2:11: the workload lasts 768h: expected at most 31 days"],
   [`${mongo}workload: {writes: 2}`, '2:20: invalid writes "2": expected the fraction'],
   [
     `${mongo}expect: {holds: [linearisable]}`,

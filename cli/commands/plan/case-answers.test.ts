@@ -62,7 +62,7 @@ test("all cases are shown over the same periods, and a limit must hold in both [
   const { run } = withFile(t, `${scaledIndex}  - name: fixed index`);
   const { text } = await run("plan a.yaml --no-report");
   t.regex(text, /throttled in 15 min throttled in 1 day/);
-  t.regex(text, /scaled index 74\.9 % 1\.11 % \S+ \S+ fixed index [\d.]+ % 87\.[45] %/);
+  t.regex(text, /scaled index 74\.9 % 1\.11 % \S+ fixed index [\d.]+ % 87\.[45] %/);
   t.is((await run("plan a.yaml --no-report --max-throttled 87%")).code, 1);
   t.is((await withFile(t, scaledIndex).run("plan a.yaml --no-report --max-throttled 2%")).code, 1);
 });
@@ -149,12 +149,12 @@ duration: 1s`;
   }
 });
 
-test("a case whose cost depends on the period shows the cost that its limit applies to [slow]", async (t) => {
+test("a case has one cost, which is that of the day [slow]", async (t) => {
   const file = `systems: [dynamodb]
 workload: { rate: [5/s:30min, 60/s:20min, 5/s], writes: 100% }
 duration: 1h
 cases: [{ name: fixed, table: { wcu: 100 } }, { name: on demand }]`;
   const { text } = await withFile(t, file).run("plan a.yaml --no-report --max-cost 20");
-  // 84,000 writes per hour cost $38.33 per month, and 498,000 per day cost $9.47.
-  t.regex(text, /repeats.* on demand 0 % 0 % \$38\.3\d \$9\.4\d/);
+  // 498,000 writes per day cost $9.47 per month.
+  t.regex(text, /● on demand Yes\..* on demand 0 % \$9\.47 /);
 });

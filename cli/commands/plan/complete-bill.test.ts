@@ -264,7 +264,12 @@ test("the bill of a throttled run is for the requested traffic in steady state [
   const [bill] = (await run(t, line)).json().bill.cases;
   t.true(bill.throttled > 100);
   isNear(t, bill.month.onDemand, 70 * onDemandWrite);
-  isNear(t, bill.month.provisioned, 100 * provisionedWrite);
+  // Auto scaling rises from the minimum of a new table, and stops just above the 100 WCU of its target.
+  const planned = planCapacity({
+    load: { wcu: "5..1000", rcu: "1", start: "new", rate: "70/s", writes: "1" },
+  });
+  t.is(bill.month.provisioned, planned.monthlyCost);
+  t.true(Math.abs(planned.monthlyCost / (100 * provisionedWrite) - 1) < 0.02);
 });
 
 test("the bill of a scenario file has the charges of its table [slow]", async (t) => {

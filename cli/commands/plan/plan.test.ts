@@ -132,7 +132,10 @@ test("throttling starts with the first limit, even if a later one throttles more
   const { answer, limits } = JSON.parse((await createCli(t).run(line)).out);
   // The four partitions of a new table serve 4,000 writes per second, whatever its burst capacity.
   t.is(limits[0].kind, "previous-peak");
-  t.regex(answer.sentence, /starting (immediately|after [\d.]+\ss)\. The main limit/);
+  t.regex(
+    answer.sentence,
+    /starting (immediately|after [\d.]+\ss) and mostly after .* warm throughput/,
+  );
 });
 
 test("a run that cannot be planned says so, and cannot pass a limit [slow]", async (t) => {

@@ -103,7 +103,7 @@ client: { attempts: 1 }
 duration: 6s
 faults: [{ at: 1s, crash: leader }]`,
   ).json("run a.yaml");
-  t.regex(capacity.sentence, /120\splanned requests in 6\ss.*uses average request rates/);
+  t.regex(capacity.sentence, /864,060\splanned requests in 1\sday.*uses average request rates/);
 });
 
 test("throttling does not start before the spike that causes it", async (t) => {
@@ -138,24 +138,24 @@ duration: 2s
 for (const split of [
   "tenants: { web: {} }",
   "tenants: { web: { rate: 1/s }, late: { from: 1s } }",
-  "phases: { one: { until: 1s }, two: { until: 2s } }",
   "phases: { quiet: { until: 1s, rate: 1/s }, busy: {} }",
 ]) {
   test(`burst capacity hides no overload with ${split} [slow]`, async (t) => {
     const { run, json } = withFile(t, overloaded + split);
     const { outcome, capacity } = await json("run a.yaml");
     t.is(outcome.tone, "degraded");
-    // Phases that all end have no final load, so they are no lasting overload.
-    const label = split.includes("until: 2s")
-      ? /^The table cannot sustain this load$/
-      : /^Cannot last: table my-table needs 1[01] WCU and sustains 2$/;
-    t.regex(outcome.label, label);
+    t.regex(outcome.label, /^Cannot last: table my-table needs 1[01] WCU and sustains 2$/);
     const scenario = await parseScenario(overloaded + split);
     t.deepEqual(simulate(scenario).capacity, capacity);
     t.like((await study(scenario, { seeds: 2 })).outcome, { tone: "degraded" });
     t.regex((await run("run a.yaml --seeds 1..2 --no-report")).out, /▲.*cannot sustain/);
   });
 }
+
+test("phases that all end are a job, which burst capacity can serve [slow]", async (t) => {
+  const { json } = withFile(t, `${overloaded}phases: { one: { until: 1s }, two: { until: 2s } }`);
+  t.like(await json("run a.yaml"), { capacity: { isYes: true } });
+});
 
 test("a comparison has the capacity answer of a run [slow]", async (t) => {
   const { run } = withFile(t, overloaded.replace("dynamodb", "[dynamodb, postgres]"));
@@ -165,14 +165,17 @@ test("a comparison has the capacity answer of a run [slow]", async (t) => {
   t.regex(await compare("--seeds 1..2"), /▲.*cannot sustain/);
 });
 
-test("a closed loop on burst capacity says so, and has an unknown capacity answer [slow]", async (t) => {
+test("the measured rate of a closed loop decides its capacity answer [slow]", async (t) => {
   const text = overloaded.replace("rate: 10/s", "workers: 1, thinkTime: 500ms");
   const { run, json } = withFile(t, text);
-  const outcome = { tone: "degraded", label: "Available, but the load relied on burst capacity" };
-  t.like(await json("run a.yaml"), { outcome, capacity: { isUnknown: true } });
+  const outcome = {
+    tone: "degraded",
+    label: "Cannot last: table my-table needs 9 WCU and sustains 2",
+  };
+  t.like(await json("run a.yaml"), { outcome, capacity: { isYes: false, isUnknown: undefined } });
   const slow = withFile(t, text.replace("wcu: 2", "wcu: 200"));
-  t.like(await slow.json("run a.yaml"), { outcome: { tone: "unknown" } });
-  t.regex((await run("run a.yaml --max-throttled 1%")).err, /a plan needs a request rate/);
+  t.like(await slow.json("run a.yaml"), { outcome: { tone: "good" }, capacity: { isYes: true } });
+  t.is((await run("run a.yaml --max-throttled 1% --no-report")).code, 2);
 });
 
 test("a file takes the targets, the bill and the advice of my-table [slow]", async (t) => {

@@ -43,9 +43,10 @@ for (const line of [
   test(`${line} is unknown if a met limit cannot last [slow]`, async (t) => {
     const { code, text, readPage } = await withFile(t, gate)(line);
     t.is(code, 2, text);
+    t.regex(text, /verdict: unknown/);
     t.regex(
       text,
-      /verdict: unknown.* was met, but cannot last[^:]*: GSI by-day needs 30 WCU and sustains 10, so throttling starts after about 51 s\. A duration of 80s would break it\. If the load ends, make it a finite job/,
+      / was met, but the load cannot last: GSI by-day needs 30 WCU and sustains 10, so throttling starts after about 51 s\. A duration of 80s would break it\. If the load ends, make it a finite job/,
     );
     t.notRegex(text, /dynamodb throttled requests/);
     t.true(readPage().includes("A duration of 80s would"));
@@ -126,7 +127,10 @@ test("a fault matrix states an overload, and also the fault that breaks a limit 
     withFile(t, { ...gate, workload: { ...gate.workload, rate: 14 }, duration: "8s", expect })(
       "run a.yaml --seed 1 --faults each --jobs 1",
     );
-  t.regex((await run(gate.expect)).text, /verdict: unknown.* was met, but cannot last: GSI by-day/);
+  t.regex(
+    (await run(gate.expect)).text,
+    /verdict: unknown.* was met, but the load cannot last: GSI by-day/,
+  );
   const { text } = await run({ metrics: { requestsServed: { min: "99%" } } });
   t.regex(text, /✖ Clients are affected even with no fault .* The worst single fault is the/);
   t.notRegex(text, /verdict:.*was met/);

@@ -95,25 +95,17 @@ test("faults that had no effect are distinguished from injected ones", (t) => {
   t.is(findFault(result), "The run has 4 crashes. Of these, 3 took effect.");
 });
 
-test("a failed guarantee, an unchecked expectation and a pass that cannot last each have a row", (t) => {
+test("a failed guarantee, a met limit and an unchecked expectation each have a row", (t) => {
   const limit = { subject: "a long name ".repeat(9), range: "at most 0", measured: "0" };
   const properties = [
     createSampleCheck("guarantee", "history", "It holds.", { verdict: "broken" }),
     createSampleCheck("limit", "figure", "It is 0.", { expectation: "holds", limit }),
   ];
-  const unchecked = [
-    { name: "idle", label: "idle", reason: "it had no reads" },
-    {
-      name: "limit",
-      label: "limit",
-      reason: "a queue grows",
-      steadyState: { metric: "lost", duration: 1 },
-    },
-  ];
+  const unchecked = [{ name: "idle", label: "idle", reason: "it had no reads" }];
   const writes = { writesAttempted: 1, writesAcknowledged: 1, writesReadBack: 1 };
   const evidence = { faults: 0, requestsServed: 1, ...writes, skipped: [], unchecked };
   const text = render({ ...createResult({ properties, evidence }), verdict: "broken" });
-  t.regex(text, /^✖ guarantee .* failed\n.* at most 0 +0 +met, but cannot last$/m);
+  t.regex(text, /^✖ guarantee .* failed\n.* at most 0 +0 +met$/m);
   t.regex(text, /^\? idle .* not checked\n\n✖ Failed: guarantee$/m);
   t.true(listLines(text).every(({ length }) => length <= 100));
 });

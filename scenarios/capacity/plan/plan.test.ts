@@ -176,9 +176,10 @@ test("a slow consumer falls behind, and a failing one blocks its shard", (t) => 
     load: { ...load, function: "batch=1" },
     settings: { consumerProcessingTime: "250ms" },
   });
-  t.like(stream, { records: 100_000, fallsBehindAt: 0 });
+  t.like(stream, { records: 100_000, delay: { from: 0, until: 25_000 * second } });
   near(t, stream!.backlog.at(-1), 96_000);
-  near(t, stream!.maxAge, 960 * second);
+  // The load ends, and the consumer processes 4 records per second.
+  near(t, stream!.maxAge, 24_000 * second);
   t.is(planCapacity({ load: { ...load, function: "batch=100" } }).stream!.maxAge, 0);
   near(
     t,

@@ -19,9 +19,9 @@ test("repeated phases start again, and the last cycle ends with the workload", (
   t.is(countArrivals(arrivals, 0, minutes(150)), 60 * (140 * 100 + 10 * 700));
 });
 
-test("without repeat, the last rate continues", (t) => {
+test("without repeat, a last rate with a duration ends", (t) => {
   const arrivals = buildArrivals(readRate(hourlyJob)!, minutes(150));
-  t.is(countArrivals(arrivals, 0, minutes(150)), 60 * (55 * 100 + 95 * 700));
+  t.is(countArrivals(arrivals, 0, minutes(150)), 60 * (55 * 100 + 5 * 700));
 });
 
 test("a month of ramps in every minute keeps its volume in a bounded number of steps", (t) => {
@@ -58,7 +58,7 @@ test("an invalid repeating schedule is rejected with the cause", (t) => {
     [{ rate: "repeat" }, /invalid --rate "repeat".*end with ,repeat/],
     [{ rate: "1/s:1s,repeat,5/s:1s" }, /invalid --rate/],
     [{ rate: "1/s,5/s:1min,repeat" }, /a phase has no duration/],
-    [{ rate: "1/s:6d,5/s:1d,repeat" }, /every 168h, but the workload lasts only 24h.*--duration/],
+    [{ rate: "1/s:6d,5/s:1d,repeat", length: "1d" }, /every 168h, but the workload lasts only 24h/],
     [{ rate: "1/s:1s,5/s:1s,repeat", length: "7d" }, /604,800 phases: expected at most 100,000/],
   ] as const) {
     t.throws(() => planCapacity({ load }), { message });

@@ -152,8 +152,8 @@ test("the size of a run and its limit count the reads", async (t) => {
   t.is(estimateRunSize(assembled).requests, 250);
   const long = (readBack: string) =>
     parseScenario(file("dynamodb", `rate: 1000, writes: 1${readBack}`, "duration: 25min"));
-  await t.notThrowsAsync(long(""));
-  await t.throwsAsync(long(", readBack: { after: 0ms }"), { message: /the workload has about/ });
+  t.is((await long("")).file!.sizeError, undefined);
+  t.regex((await long(", readBack: { after: 0ms }")).file!.sizeError!.reason, /about 3,000,000/);
 });
 
 test("a plan says that it cannot count the reads", async (t) => {

@@ -118,7 +118,7 @@ test("a plan's longest wait is that of a spike's last record", (t) => {
 
 test("a plan gives a consumer only the records that pass its filter", (t) => {
   const fallsBehind = (only: string) =>
-    planStream({ rate: "300/s", length: "1h", function: `only=${only}` }).fallsBehindAt;
+    planStream({ rate: "300/s", function: `only=${only}` }).fallsBehindAt;
   t.deepEqual(["insert", "modify", "remove"].map(fallsBehind), [undefined, 0, undefined]);
   t.deepEqual(["insert+modify", "insert+remove"].map(fallsBehind), [0, undefined]);
 });

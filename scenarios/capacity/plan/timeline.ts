@@ -41,23 +41,25 @@ export type ByDirection = { readonly read: number; readonly write: number };
 
 export const toMicroseconds = (seconds: number): number => Math.round(seconds * 1e6);
 
+export const workersError =
+  "a plan needs a request rate, and only a run can measure that of workers: use quorate run, or give --rate";
+
 /** @param perArrival the number of requests that one arrival causes */
 export function buildRateTimeline(
   { arrivals }: DrawnWorkload,
   length: number,
   perArrival: ByDirection,
 ): Timeline {
-  if (arrivals.kind === "closed") {
-    throw new RangeError("a plan needs a request rate, which a closed-loop workload does not have");
-  }
+  if (arrivals.kind === "closed") throw new RangeError(workersError);
   const { perSecond, rates = [] } = arrivals;
   const steps = [...(rates[0]?.from === 0 ? [] : [{ from: 0, perSecond }]), ...rates].filter(
     ({ from }) => from < length,
   );
+  const rateList = new Float64Array(steps.map((step) => step.perSecond));
   return {
-    ends: Float64Array.from(steps, (_, index) => (steps[index + 1]?.from ?? length) / 1e6),
-    read: Float64Array.from(steps, (step) => step.perSecond * perArrival.read),
-    write: Float64Array.from(steps, (step) => step.perSecond * perArrival.write),
+    ends: new Float64Array(steps.map((_, index) => (steps[index + 1]?.from ?? length) / 1e6)),
+    read: rateList.map((rate) => rate * perArrival.read),
+    write: rateList.map((rate) => rate * perArrival.write),
   };
 }
 

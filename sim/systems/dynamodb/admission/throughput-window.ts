@@ -128,7 +128,8 @@ function getTotalThrough(
   lastSecond: number,
 ): number {
   if (lastSecond >= second) return consumed;
-  let index = activeSeconds.length - 1;
+  // The seconds are distinct, so the entry is at most this far from the first.
+  let index = Math.min(activeSeconds.length - 1, lastSecond - (activeSeconds[0] ?? 0));
   while (index >= 0 && activeSeconds[index]! > lastSecond) index -= 1;
   return index < 0 ? 0 : totals[index]!;
 }

@@ -110,7 +110,17 @@ function checkDimensions(search: CapacitySearch, { plans }: Trial): readonly boo
   const results = plans.map((plan, index) =>
     checkPlan(search, plan, search.baseline.plans[index]!),
   );
-  return search.dimensions.map((_, index) => results.every((passes) => passes[index]));
+  // Burst capacity can hide an overload for the whole of a plan.
+  const isOverloaded = ({ finalOverloads = [] }: CapacityPlan, { direction }: Dimension) =>
+    finalOverloads.some(
+      ({ unit, throttledShare = 0 }) =>
+        (unit === "RCU") === (direction === "read") && throttledShare > search.target,
+    );
+  return search.dimensions.map(
+    (each, index) =>
+      results.every((passes) => passes[index]) &&
+      (!isOverloaded(plans[0]!, each) || isOverloaded(search.baseline.plans[0]!, each)),
+  );
 }
 
 function checkPlan(

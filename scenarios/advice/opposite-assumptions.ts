@@ -289,11 +289,15 @@ function opposeStart(
   const [isScaled, isThrottled] = [hasAutoScaling(table), limits.length > 0];
   // A table whose traffic was recorded is not new.
   const isRecorded = (metrics ?? log) !== undefined;
-  const exceedsCapacity = resources
-    .flatMap(({ read, write }) => [read, write])
-    .some(({ requested, provisioned }) => provisioned?.some((units, at) => requested[at]! > units));
+  const series = resources.flatMap(({ read, write }) => [read, write]);
+  const exceedsCapacity = series.some(({ requested, provisioned }) =>
+    provisioned?.some((units, at) => requested[at]! > units),
+  );
+  const lacksBurst = series.some(
+    ({ requested, provisioned }) => provisioned && requested[0]! >= provisioned[0]!,
+  );
   const opposites: Opposite[] = [];
-  if (isThrottled && !isScaled) {
+  if (isThrottled && !isScaled && lacksBurst) {
     const condition = "the table starts with full burst capacity";
     opposites.push({ assumption, condition, load: { start: "in-service" } });
   }

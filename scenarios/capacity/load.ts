@@ -146,7 +146,7 @@ export function measureWorkers<Own extends Demand>(demand: Own, { measures }: Ca
     const perSecond = requests / seconds / (read + write + countReadBacks(workload));
     return { ...group, workload: { ...workload, arrivals: { kind: "open", perSecond } } as const };
   });
-  return { ...demand, groups };
+  return { ...demand, groups, isMeasured: hasWorkers(demand.groups) };
 }
 
 const costFields = ["monthlyCost", "month12Cost", "unthrottledCost", "pricing", "usage", "bill"];

@@ -90,9 +90,27 @@ expect: { metrics: { writesAdmittedPerSecond: { min: ${min} } } }`,
     ).run("run a.yaml --quiet --max-cost 100 --max-throttled 50%");
   const result = await run(45);
   t.is(result.code, 0, result.text);
-  t.notRegex(result.text, /Cannot last/);
+  t.regex(result.text, /capacity answer: Yes\./);
   // Only the table's first tokens raise the throughput above its capacity.
   t.is((await run(52)).code, 2);
+});
+
+test("an overload that burst capacity hides for a day is still one [slow]", async (t) => {
+  const { run, json } = withFile(
+    t,
+    "table: { wcu: 4990 }\nworkload: { rate: [1000/s:1h, 5000/s], writes: 100%, keys: 1M }",
+  );
+  const { code, text } = await run("plan a.yaml --max-throttled 0% --warm-wcu 20000");
+  t.is(code, 2);
+  t.regex(text, /^answer: No\..* cannot last: table my-table needs 5,000 WCU and sustains 4,990/);
+  const { cures } = await json("advise a.yaml --max-throttled 0%");
+  t.true(cures.every(({ flags }: { flags: string }) => !/--wcu 49\d\d /.test(flags)));
+});
+
+test("a split that one spike starts serves the next", async (t) => {
+  const flags = "--wcu 2000 --rate 1000/s:56min,3000/s:4min,repeat --writes 1 --keys 1M";
+  const { limits } = await withFile(t).json(`plan ${flags}`);
+  t.true(limits[0].until < 2.1 * 3_600e6);
 });
 
 const oneHour = "table: {}\nworkload: { rate: 10000/s, writes: 100%, keys: 1M }";

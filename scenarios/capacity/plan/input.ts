@@ -31,6 +31,8 @@ export interface PlanInput extends Load {
   readonly scale: number;
   /** The period of a generated workload that is planned. */
   readonly length: Duration;
+  /** The rates come from a recording, or from the workers of a run. */
+  readonly isMeasured: boolean;
   /** The rate that the table has been serving, relative to that of the first step. */
   readonly firstRateFactor: number;
   readonly clients: number;

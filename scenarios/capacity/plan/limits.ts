@@ -49,7 +49,7 @@ interface Stretch extends Pick<ReachedLimit, "limit" | "demand" | "key"> {
 }
 
 const maxPause = 60_000_000;
-/** Values within this factor are alike, so the earlier one is reported. */
+/** Periods within this factor are alike, so the earlier one is reported. */
 const margin = 1.05;
 
 /** A time step, and the limits that have been reached up to it. */
@@ -99,8 +99,7 @@ function extendPeriod(
 ): void {
   const { limit, demand } = measureLimit(bottleneck, arrivals, step);
   const { stretch: last } = period;
-  const isAlike =
-    last?.limit === limit && demand < margin * last.demand && last.demand < margin * demand;
+  const isAlike = last?.limit === limit && last.demand === demand;
   const stretch = isAlike ? last : { limit, demand, ...findHotKey(bottleneck), excess: 0 };
   stretch.excess += (demand - limit) * step;
   period.stretch = stretch;

@@ -133,6 +133,9 @@ export function resolveOptions(given: CaseOptions): PlanInput {
   return resolveInput(applyTableOverrides(table, parseWorkloadFlags(load).table), options);
 }
 
+/** A long cycle has many steps, and most alternatives of a plan change only its table. */
+const mergedDemands = new WeakMap<Demand, ReturnType<typeof mergeGroups>>();
+
 /**
  * @param described the table after the flags are applied
  * @throws InputError for an invalid flag, or RangeError for options that do not fit together
@@ -153,7 +156,9 @@ export function resolveInput(described: Partial<DescribedTable>, options: CaseOp
     ? defineCaseLoad(demand)
     : defineLoad([{ rate, from: 0, until }], flags.length);
   const length = periods.at(-1) as Duration;
-  const merged = demand && mergeGroups(continueDemand(demand, length), table.regions);
+  if (demand && !mergedDemands.has(demand))
+    mergedDemands.set(demand, mergeGroups(continueDemand(demand, length), table.regions));
+  const merged = demand && mergedDemands.get(demand);
   const workloads = merged?.workloads ?? [createTableWorkload(table)];
   const stated = options.stated && parseWorkloadFlags(options.stated).load;
   const applied = workloads.map((workload) =>
@@ -200,6 +205,7 @@ export function resolveInput(described: Partial<DescribedTable>, options: CaseOp
     length,
     periods,
     lastingWindow: (log ?? metrics) ? recordingWindow : lastingWindow,
+    isMeasured: demand?.isMeasured ?? (log ?? metrics) !== undefined,
     firstRateFactor: computeFirstRateFactor(
       demand ? demand.groups.flatMap((it) => (it.from > 0 ? [] : it.workload)) : tenants,
     ),

@@ -29,7 +29,8 @@ export interface Partition {
   readonly spent: { read: number; write: number; readAt: number; writeAt: number };
   /** The end of the last step in which the partition was above the split threshold. */
   busyUntil: number;
-  /** When the partition splits if it stays busy. */
+  /** When its split starts if it stays busy, and when that split is complete. */
+  triggerAt: number;
   splitAt: number;
   /** The unprocessed stream records of each consumer that is behind. */
   queues: (ShardQueue | undefined)[] | undefined;
@@ -83,6 +84,7 @@ const createPartition = (
   write: even.write * (to - from) + sumBy(keys, ({ write }) => write),
   spent: { read: 0, write: 0, readAt: 0, writeAt: 0 },
   busyUntil: -1,
+  triggerAt: Number.POSITIVE_INFINITY,
   splitAt: Number.POSITIVE_INFINITY,
   queues: undefined,
 });

@@ -149,11 +149,13 @@ export function splitBusyPartitions(
     if (consumed <= threshold || !config.splitting) return;
     // Every partition would count as busy, and the splits would never end.
     if (Number.isNaN(consumed)) throw new Error(`the plan's ${direction} rate is not a number`);
-    if (partition.busyUntil < now) {
+    // A split that has started goes on when the load drops.
+    const isSplitting = partition.triggerAt <= partition.busyUntil && partition.splitAt < Infinity;
+    if (partition.busyUntil < now && !isSplitting) {
       const secondsUntilDetected = (config.consumptionWindow * threshold) / consumed;
-      const delay =
-        config.splitTriggerDelay + config.splitCheckInterval / 2 + drawSplitTime(config, random);
-      partition.splitAt = now + secondsUntilDetected + delay / 1e6;
+      const delay = config.splitTriggerDelay + config.splitCheckInterval / 2;
+      partition.triggerAt = now + secondsUntilDetected + delay / 1e6;
+      partition.splitAt = partition.triggerAt + drawSplitTime(config, random) / 1e6;
     }
     partition.busyUntil = end;
     if (partition.splitAt > end + 1e-9) {

@@ -23,16 +23,6 @@ export const toOverload = (shortage: Shortage): Overload => {
   return overload;
 };
 
-/** The planned costs are expected values, so a smaller excess may be an error of the plan. */
-const tolerance = 1.01;
-
-/** Sorts the worst first. */
-const selectShortages = (candidates: readonly Shortage[]): readonly Shortage[] =>
-  candidates
-    .filter(({ demand, supply }) => demand > tolerance * supply)
-    .map((each) => ({ ...each, demand: roundRate(each.demand), supply: roundRate(each.supply) }))
-    .sort((one, other) => one.supply / one.demand - other.supply / other.demand);
-
 type Counter = Throughput | ConsumerBacklog;
 
 const getTotal = (counter: Counter): number =>
@@ -72,9 +62,18 @@ export class LastingDemand {
       [resource.read, resource.write].flatMap((each) => this.findShortage(resource, each)),
     );
     this.shortages = [
-      ...this.addThrottledShare(selectShortages(ofTables)),
-      ...selectShortages(consumers.flatMap((each, at) => this.findSlowShard(each, at))),
+      ...this.addThrottledShare(this.selectShortages(ofTables)),
+      ...this.selectShortages(consumers.flatMap((each, at) => this.findSlowShard(each, at))),
     ];
+  }
+
+  /** Sorts the worst first. A measured rate is a sample, so an excess of 1% may be chance. */
+  private selectShortages(candidates: readonly Shortage[]): readonly Shortage[] {
+    const tolerance = this.state.input.isMeasured ? 1.01 : 1 + 1e-6;
+    return candidates
+      .filter(({ demand, supply }) => demand > tolerance * supply)
+      .map((each) => ({ ...each, demand: roundRate(each.demand), supply: roundRate(each.supply) }))
+      .sort((one, other) => one.supply / one.demand - other.supply / other.demand);
   }
 
   private getDemand(counter: Counter): number {
@@ -122,7 +121,7 @@ export class LastingDemand {
       requestRate: whole.requestRate * share,
       isOfPartition: true,
     };
-    return selectShortages([whole, { ...whole, ...ofPartition }]).slice(0, 1);
+    return this.selectShortages([whole, { ...whole, ...ofPartition }]).slice(0, 1);
   }
 
   private addThrottledShare(shortages: readonly Shortage[]): readonly Shortage[] {
@@ -145,7 +144,7 @@ export class LastingDemand {
     const { spec, blockingKey } = consumer;
     const records = this.getDemand(consumer);
     const exceededTimeout = findExceededTimeout(spec, input.config);
-    const shards = selectShortages(
+    const shards = this.selectShortages(
       resources[0]!.partitions.write.map((partition) => ({
         kind: "consumer",
         resource: `the stream consumer${input.table.consumers?.length ? ` ${spec.name}` : ""}`,

@@ -87,7 +87,7 @@ export interface CapacityAdvice<Fix = TestedFix> {
   readonly others: readonly Fix[];
   /** The throttling target, as a fraction of requests. */
   readonly maxThrottled: number;
-  /** The duration of the workload, in µs. */
+  /** The period in which `asItIs` is measured, in µs. */
   readonly length: number;
   /** Sentences about assumptions and about what the advice does not cover. */
   readonly notes: readonly string[];
@@ -209,7 +209,7 @@ export function adviseOnCase(
     return { ...change, ...(isCurrent(trial) ? asItIs : summarize(trial)) };
   });
   const { recommendations, others } = rankFixes(asItIs, fixes);
-  const { assumptions, length } = best.plans[0]!;
+  const { assumptions } = best.plans[0]!;
   // If no change helps, the notes and warnings describe the current configuration.
   const { stressRunner } = recommendation;
   const shown =
@@ -221,7 +221,7 @@ export function adviseOnCase(
     cures: recommendations,
     others,
     maxThrottled: runner.maxThrottled,
-    length,
+    length: runner.current.plan.length,
     notes: [
       ...assumptions.map(formatAssumption),
       ...skipped,

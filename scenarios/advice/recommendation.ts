@@ -23,7 +23,7 @@ import {
   type Trial,
   type TrialRunner,
 } from "./trials.ts";
-import { dropNeedlessWarming, warmsInVain } from "./warm-throughput.ts";
+import { dropNeedlessWarming, warmsInVain, warmUp } from "./warm-throughput.ts";
 
 export interface Recommendation {
   /** Its trials have a plan with more traffic and, if the rate varies, one with the peak moved too. */
@@ -85,12 +85,18 @@ export function recommend(
   // A change to the application gives the table another workload, which gets the ordinary search.
   const sized =
     application && recommend(runner.withChange(application), onSkipped, isAllowed).trial;
-  const isCheaper = sized && !sized.changesApplication && getMeanCost(sized) < getMeanCost(best!);
+  const finalists = [best!];
+  if (sized && !sized.changesApplication) {
+    const resized = isCurrent(sized) ? application : combineChanges(application, sized);
+    // More partitions make it less likely that shards share one.
+    const warmed = [2.5, 5]
+      .flatMap((headroom) => warmUp(runner, demandPlan, resized, headroom) ?? [])
+      .map((warm) => combineChanges(resized, warm));
+    finalists.push(...[resized, ...warmed].map(stressRunner.run));
+  }
   return {
     stressRunner,
-    trial: isCheaper
-      ? stressRunner.run(isCurrent(sized) ? application : combineChanges(application, sized))
-      : dropNeedlessWarming(stressRunner, best!),
+    trial: dropNeedlessWarming(stressRunner, finalists.sort(compare)[0]!),
     onDemand: onDemandTrials.findLast(({ changesApplication }) => !changesApplication)!,
     objections,
   };

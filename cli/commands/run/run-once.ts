@@ -87,7 +87,7 @@ export async function runOnce(io: Io, request: RunRequest, part?: OverviewPart) 
   const { scenario, flags } = request;
   // Targets need a plan, so a workload that has none is rejected early. Only the run gives workers a rate.
   const clients = [scenario, ...scenario.cases].flatMap((each) => [each, ...(each.tenants ?? [])]);
-  if (hasTargets(request.targets) && !hasWorkers(clients))
+  if (flags.advise || (hasTargets(request.targets) && !hasWorkers(clients)))
     planCases(toPlanOptions(request), scenario);
   const hasFolder = flags.report && flags.page === undefined;
   const folder = part?.staged?.folder ?? (hasFolder ? chooseFolderFor(io, request) : undefined);

@@ -42,7 +42,7 @@ export type ByDirection = { readonly read: number; readonly write: number };
 export const toMicroseconds = (seconds: number): number => Math.round(seconds * 1e6);
 
 export const workersError =
-  "a plan needs a request rate, and only a run can measure that of workers: use quorate run, or give --rate";
+  "a plan needs a request rate, which workers do not have: give --rate, such as the rate that a run measures";
 
 /** @param perArrival the number of requests that one arrival causes */
 export function buildRateTimeline(

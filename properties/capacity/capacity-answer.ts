@@ -244,7 +244,8 @@ export function formatRunAnswer(
   if (sentences.length === 0) sentences.push(describeServedRun(run));
   const later = plan && selectLaterThrottling(plan, run.length);
   if (later) sentences.push(describeOutlook(later, named));
-  if (plan !== undefined) sentences.push(...describeLaterCollection(plan));
+  if (plan !== undefined)
+    sentences.push(...describeLaterCollection(plan), ...describeStreamDelay(plan));
   const isServed =
     !(plan !== undefined && plan.length > run.length && isCollectionFull(plan)) &&
     failed === 0 &&
@@ -340,7 +341,7 @@ export function listUnmodeled(
 }
 
 export const describePlacementRisk = (share: number): string =>
-  `Throttling depends on which keys share a partition: about ${Math.round(100 * share)}% of the possible placements overload one at the peak rate, until it splits.`;
+  `Throttling depends on which keys share a partition: about ${Math.round(100 * share)}% of the possible placements overload a partition at the peak rate, until it splits.`;
 
 /** @param overloads those of the plan, and those that only a run shows */
 function composeAnswer(

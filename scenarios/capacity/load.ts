@@ -59,7 +59,8 @@ export function defineLoad(parts: readonly LoadPart[], written: number | undefin
     ...parts.map((it) => (cycles.includes(it) ? it.from : getListedEnd(it))),
   );
   const stated = written ?? settled;
-  if (parts.every(hasEnd)) return { periods: [stated] };
+  // `--duration` can cut a run short of the end of a job.
+  if (parts.every(hasEnd)) return { periods: stated < settled ? [stated, settled] : [stated] };
   const cycle = Math.max(0, ...cycles.map(({ rate }) => sumLengths(rate)));
   const horizon = Math.min(
     day,

@@ -222,6 +222,36 @@ workload: { rate: [40/s:18h, 160/s:1h, 40/s:5h], writes: 100% }`,
   t.regex((await readPage("plan a.yaml")).split('id="stream"')[1]!, sentence);
 });
 
+test("the sized table gets enough partitions for its shards [slow]", async (t) => {
+  const { json } = withFile(
+    t,
+    `table: { wcu: 3000, rcu: 100 }
+workload: { rate: 2500/s, requests: add-one, itemBytes: 200B, keys: "hot:0.8:500" }
+duration: 2h`,
+  );
+  const { cures, asItIs, length } = await json("advise a.yaml");
+  t.regex(cures[0].what, /shards per partition key, auto scaling, warm throughput/);
+  t.is(Math.round(asItIs.requests), 2_500 * (length / 1e6));
+});
+
+test("a run that --duration cuts short still answers for the whole job [slow]", async (t) => {
+  const { run } = withFile(
+    t,
+    "table: { wcu: 50 }\nworkload: { rate: 80/s:45min, writes: 100%, keys: 10k }",
+  );
+  for (const command of ["run", "plan"]) {
+    const { code, text } = await run(`${command} a.yaml --duration 1s --max-throttled 5%`);
+    t.is(code, 1, text);
+    t.regex(text, /37\.\d % .* in 45 min/);
+  }
+});
+
+test("slow auto scaling is explained with the capacity at the start of the spike", async (t) => {
+  const flags = "--wcu 100..5000 --rate 60/s:1h,300/s:20min,60/s:3h,900/s:30min --writes 1";
+  const { text } = await withFile(t).run(`plan ${flags}`);
+  t.regex(text, /mostly after 4\.3\d h: table my-table needs 900 WCU and has 100 provisioned/);
+});
+
 test("advice sizes the table for the workload that its shards give [slow]", async (t) => {
   const { json } = withFile(t);
   const line = "advise --rate 1500/s --writes 1 --keys 1";

@@ -81,7 +81,7 @@ export function recordThrottling(
   }
   if (record.period === undefined || toMicroseconds(now) > record.until + maxPause)
     record.period = { from: findStart(bottleneck, arrivals, context), attempts: 0 };
-  extendPeriod(record.period, bottleneck, arrivals, step);
+  extendPeriod(record, bottleneck, arrivals, step);
   record.period.attempts += attempts;
   if (record.period.attempts >= margin * (record.worst?.attempts ?? 0))
     record.worst = record.period;
@@ -92,14 +92,17 @@ export function recordThrottling(
 }
 
 function extendPeriod(
-  period: Period,
+  record: LimitRecord,
   bottleneck: Bottleneck,
   arrivals: number,
   step: number,
 ): void {
+  const period = record.period!;
   const { limit, demand } = measureLimit(bottleneck, arrivals, step);
   const { stretch: last } = period;
-  const isAlike = last?.limit === limit && last.demand === demand;
+  // The steps of auto scaling below its maximum have one cause, and keep their first capacity.
+  const isAlike =
+    last?.demand === demand && (last.limit === limit || limit < (record.scalingMaximum ?? 0));
   const stretch = isAlike ? last : { limit, demand, ...findHotKey(bottleneck), excess: 0 };
   stretch.excess += (demand - limit) * step;
   period.stretch = stretch;

@@ -19,16 +19,10 @@ import {
   sumLengths,
 } from "../engine/overrides/rate-schedule.ts";
 import { findObstacle } from "./plan/demand.ts";
+import type { Load } from "./plan/input.ts";
 import { countRequests } from "./plan/traffic/request-costs.ts";
 
 export const day = 86_400_000_000 as Duration;
-
-export interface Load {
-  /** The stated period, and a longer one if that is too short to show the lasting rate. */
-  readonly periods: readonly number[];
-  /** The lasting rate is the mean over this much of the last period's end. Absent if the load ends. */
-  readonly lastingWindow?: number | undefined;
-}
 
 /** A recording is too uneven for one second to stand for its first or last rate. */
 export const recordingWindow = 60_000_000;

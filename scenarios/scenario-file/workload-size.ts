@@ -43,7 +43,8 @@ const suggestedRequests = 100_000;
 
 /** With the same number of keys, a lower rate would show too few conflicts and stale reads. */
 function suggestScale({ loads }: FileSetup, requests: number): string {
-  const divisor = 10 ** Math.ceil(Math.log10(requests / suggestedRequests));
+  let divisor = 1;
+  while (requests > divisor * suggestedRequests) divisor *= 10;
   const { workload } = loads.reduce((max, each) => (each.requests > max.requests ? each : max));
   const { keys, arrivals, batch = 1 } = workload;
   const rate = "perSecond" in arrivals ? (arrivals.perSecond * batch) / divisor : 0;

@@ -6,7 +6,13 @@ import type { Config } from "../../../sim/systems/dynamodb/config.ts";
 import type { DescribedTable } from "../../engine/described-table.ts";
 import type { WorkloadOverrides } from "../../engine/overrides/workload-overrides.ts";
 import type { Metrics } from "../../inputs/metrics/metrics-file.ts";
-import type { Load } from "../load.ts";
+
+export interface Load {
+  /** The stated period, and a longer one if that is too short to show the lasting rate. */
+  readonly periods: readonly number[];
+  /** The lasting rate is the mean over this much of the last period's end. Absent if the load ends. */
+  readonly lastingWindow?: number | undefined;
+}
 
 export interface PlanInput extends Load {
   /** The table after the flags are applied. */

@@ -78,8 +78,7 @@ export function createProject(t: ExecutionContext, files: Files) {
 }
 
 /** Each of the four shards gets 75 records per second, and a call takes 1 s. */
-export const busyLoad =
-  "--rate 300/s --writes 1 --keys 1M --duration 1h --set consumerProcessingTime=1s";
+export const busyLoad = "--rate 300/s --writes 1 --keys 1M --set consumerProcessingTime=1s";
 
 export const formatScenario = (tableKey: unknown, metrics: object, rest: object = {}) =>
   JSON.stringify({

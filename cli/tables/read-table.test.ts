@@ -117,7 +117,7 @@ test("the error for an unresolved number in a template shows what it depends on"
   const open = template.replace(", Default: 25", "");
   t.throws(() => read(t, open, "#Orders"), {
     message:
-      'given, orders-prod: invalid ReadCapacityUnits {"Ref":"Units"}: expected a number, or a parameter with a default (--parameter NAME=VALUE sets one that the file declares)',
+      'given, orders-prod: invalid ReadCapacityUnits {"Ref":"Units"}: expected a number, or a parameter with a default (--parameter NAME=VALUE sets AWS::Region or one that the file declares)',
   });
 });
 

@@ -73,7 +73,7 @@ test("parameters set the options, parameters and environment of serverless.yml",
   const text = createService({ TableName: sources.map((each) => `${open}${each}}`).join("-") });
   const parameters = { stage: "live", team: "a", app: "b", KIND: "c" };
   t.is(parseTable(text, { parameters }).described.name, "live-a-b-c");
-  t.throws(() => parseTable(text, { parameters: { region: "x" } }), { message: /no parameter/ });
+  t.throws(() => parseTable(text, { parameters: { zone: "x" } }), { message: /no parameter/ });
 });
 
 test("parameters set Terraform variables, and override .tfvars files [slow]", (t) => {

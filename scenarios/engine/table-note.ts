@@ -19,7 +19,10 @@ export const consumerOptions = [
 
 export type ConsumerOption = (typeof consumerOptions)[number];
 
-/** Most settings are named after their flag. "structure" covers the indexes and replicas. */
+/**
+ * Most settings are named after their flag. "structure" covers the indexes and replicas, and
+ * "region" is whether the table's own Region is also listed as a replica.
+ */
 export const tableSettings = [
   "structure",
   "mode",
@@ -42,6 +45,7 @@ export const tableSettings = [
   ...consumerSettings,
   "ttl",
   "stored",
+  "region",
 ] as const;
 
 export type TableSetting = (typeof tableSettings)[number];

@@ -99,7 +99,7 @@ function findEffect(
   const { capacity, indexes, everywhere } = table;
   if (isConsumerSetting(setting)) return findConsumerEffect(setting, note, table, stream);
   if (setting === "stream" || setting === "ttl") return setting;
-  if (setting === "table-class") return "prices";
+  if (setting === "table-class" || setting === "region") return "prices";
   if (setting === "pitr" || setting === "stored") return "storage";
   if (setting === "projection") return indexes.length > 0 ? "requests" : undefined;
   const [, index, limit, direction] = /^(index-)?(max-|warm-)?([rw])cu$/.exec(setting) ?? [];

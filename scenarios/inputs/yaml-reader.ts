@@ -1,6 +1,6 @@
 /** Parses the YAML of any input file, in bounded time and memory. */
 
-import type { Document, DocumentOptions, ParseOptions, SchemaOptions, YAMLError } from "yaml";
+import type { Document, DocumentOptions, Pair, ParseOptions, SchemaOptions, YAMLError } from "yaml";
 import { countText } from "../../sim/parts/text/number-text.ts";
 
 /** Callers pass the library, so that a command without a YAML file need not load it. */
@@ -48,14 +48,17 @@ export interface ParsedYaml {
   toData(): unknown;
 }
 
+interface YamlOptions extends ParseOptions, DocumentOptions, SchemaOptions {
+  readonly maxCharacters?: number;
+  /** Whether a repeated key is accepted, given the entries from the root down to that key. */
+  readonly mayRepeat?: (path: readonly Pair[]) => boolean;
+}
+
 /** @throws YamlLimitError if the text is too long or too deeply nested */
 export function parseYaml(
   text: string,
   yaml: Yaml,
-  {
-    maxCharacters,
-    ...options
-  }: ParseOptions & DocumentOptions & SchemaOptions & { readonly maxCharacters?: number } = {},
+  { maxCharacters, mayRepeat, ...options }: YamlOptions = {},
 ): ParsedYaml {
   check("characters", text.length, maxCharacters);
   // The nesting is measured first, because the stack that the library needs depends on it.
@@ -75,7 +78,7 @@ export function parseYaml(
     ...options,
   });
   const [error] = document.errors;
-  const { problem, extent } = inspectNodes(document.contents, yaml);
+  const { problem, extent } = inspectNodes(document.contents, yaml, mayRepeat);
   return {
     document,
     problem: error ? { code: error.code, message: error.message, offset: error.pos[0] } : problem,
@@ -96,7 +99,8 @@ export function parseYaml(
 }
 
 /** Measures the document as if its aliases were expanded. */
-function inspectNodes(root: unknown, yaml: Yaml) {
+function inspectNodes(root: unknown, yaml: Yaml, mayRepeat: YamlOptions["mayRepeat"]) {
+  const path: Pair[] = [];
   const anchors = new Map<string, { size: number; depth: number }>();
   let aliases = 0;
   let problem: YamlProblem | undefined;
@@ -117,9 +121,10 @@ function inspectNodes(root: unknown, yaml: Yaml) {
     const keys = new Set<unknown>();
     let [size, depth] = [yaml.isScalar(node) ? 1 + String(node.value).length : 1, 0];
     for (const item of yaml.isCollection(node) ? node.items : []) {
+      if (yaml.isPair(item)) path.push(item);
       if (yaml.isMap(node) && yaml.isPair(item) && yaml.isScalar(item.key)) {
         const { value, range } = item.key;
-        if (keys.has(value))
+        if (keys.has(value) && !mayRepeat?.(path))
           problem ??= {
             code: "DUPLICATE_KEY",
             message: `the key ${JSON.stringify(value)} appears twice`,
@@ -129,6 +134,7 @@ function inspectNodes(root: unknown, yaml: Yaml) {
       }
       for (const child of (yaml.isPair(item) ? [item.key, item.value] : [item]).map(measure))
         [size, depth] = [size + child.size, Math.max(depth, 1 + child.depth)];
+      if (yaml.isPair(item)) path.pop();
     }
     return Object.assign(extent, { size, depth });
   }

@@ -150,7 +150,7 @@ function parseOptionalNumber(object: JsonObject, name: string, label: string): n
   const [, variable] = /\$\{env:(\w+)/.exec(String(value)) ?? [];
   const remedy = variable
     ? `--parameter ${variable}=VALUE sets it`
-    : "--parameter NAME=VALUE sets one that the file declares";
+    : "--parameter NAME=VALUE sets AWS::Region or one that the file declares";
   const hint = isUnresolved(value) ? ` (${remedy})` : "";
   throw new InputError(
     `${label}: invalid ${name} ${quote(value)}: expected a number, or ${source}${hint}`,

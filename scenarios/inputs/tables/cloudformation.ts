@@ -23,12 +23,14 @@ import {
 import { describeUnreadScaling } from "./missing-values.ts";
 import {
   type AddNote,
+  labelOwnRegion,
   type Note,
   noImpact,
   noteAssumed,
   noteIgnored,
   warnIgnored,
 } from "./notes.ts";
+import { regionParameter } from "./parameters.ts";
 import { selectScalingRules } from "./scalable-targets.ts";
 import {
   type EventSource,
@@ -159,7 +161,7 @@ export function findTemplateTables(
       shape: {
         ...shape,
         TableName: hasName ? TableName : generateName(id),
-        ...listCustomReplicas(resources, table, note),
+        ...listCustomReplicas(resources, table, context.parameters[regionParameter], note),
       },
       scaling: [...scaling, ...selectScalingRules(targets, namesOf(table), allNames, note)],
       notes,
@@ -240,6 +242,7 @@ const resourceAttributes = irrelevant(
 function listCustomReplicas(
   resources: readonly Resource[],
   table: Resource,
+  ownRegion: string | undefined,
   note: AddNote,
 ): JsonObject {
   const regions = resources
@@ -249,13 +252,20 @@ function listCustomReplicas(
         namesOf(table).includes(toPlaceholderText(properties.TableName)),
     )
     .flatMap(({ id, properties, isCreated, conditionNotes }) => {
-      for (const each of conditionNotes) note(each);
+      // CDK omits only the replica in the stack's own Region, where the table itself serves.
+      const omitsOwnRegion = ({ compared = [] }: Note) =>
+        isCreated &&
+        compared.includes(properties.Region) &&
+        compared.some((each) => asObject(each).Ref === regionParameter);
+      for (const each of conditionNotes)
+        note(omitsOwnRegion(each) ? { ...each, decides: ["region"] } : each);
       if (!isCreated)
         note(noteIgnored(id, `Ignored the replica ${id}: its condition is false.`, noImpact));
       return isCreated ? [properties.Region] : [];
     });
   if (regions.length === 0) return {};
-  return { Replicas: ["this-region", ...regions].map((RegionName) => ({ RegionName })) };
+  const all = [ownRegion ?? labelOwnRegion(note), ...regions];
+  return { Replicas: all.map((RegionName) => ({ RegionName })) };
 }
 
 type Converter = (

@@ -9,7 +9,7 @@ import { sanitizeName } from "./api-shape.ts";
 import { findTemplateTables, isResourceList } from "./cloudformation.ts";
 import { auditFields, evaluated, irrelevant } from "./field-audit.ts";
 import { noteAssumed } from "./notes.ts";
-import { validateParameterNames, validateParameterValues } from "./parameters.ts";
+import { stackParameters, validateParameterNames, validateParameterValues } from "./parameters.ts";
 import { createMask, type Secrets } from "./secrets.ts";
 import { findServerlessTables, isServerless } from "./serverless.ts";
 import { createIncludeLoader, type IncludeSource } from "./serverless-includes.ts";
@@ -52,11 +52,12 @@ export function findTables(
   throw new InputError(`${from} ${explainNoTables(text, document, cause)}`);
 }
 
-/** Text that often comes from copying a web page or chat, and that YAML errors do not identify. */
+/** Common mistakes that YAML errors do not identify. Most come from copying a web page or chat. */
 const strayText = [
   [/^\s*```/, "a Markdown code fence"],
   [/^\s*\/\//, "a // comment"],
   [/\u00a0/, "a no-break space"],
+  [/\[\s*-\s*[,\]]/, 'a lone dash in a list, which needs quotes as in ["-", …]'],
 ] as const;
 
 function explainSyntaxError(text: string, error: Error): string {
@@ -85,7 +86,8 @@ function tablesIn(
     });
   const { document, names } = applyIncludeParameters(written, context);
   const declarations = asObject(document.Parameters);
-  validateParameterNames(parameters, [...Object.keys(declarations), ...names], from);
+  const implicit = isObject(document.Resources) || isResourceList(document) ? stackParameters : [];
+  validateParameterNames(parameters, [...Object.keys(declarations), ...names, ...implicit], from);
   validateParameterValues(parameters, declarations, from);
   if (isPlan) return findTerraformTables(document, budget, secrets);
   if (isWorkbench(document)) {

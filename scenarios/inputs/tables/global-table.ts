@@ -14,7 +14,8 @@ import {
   nested,
   notBilled,
 } from "./field-audit.ts";
-import { type AddNote, warnIgnored } from "./notes.ts";
+import { type AddNote, labelOwnRegion, warnIgnored } from "./notes.ts";
+import { regionParameter } from "./parameters.ts";
 import {
   quote,
   type ScalingRule,
@@ -81,7 +82,10 @@ export function convertGlobalTable(
     );
     return convertThroughput(index, replicaSettings ?? {}, note);
   });
-  const toRegionName = ({ Region }: JsonObject) => ({ RegionName: Region });
+  const toRegionName = ({ Region }: JsonObject) => ({
+    RegionName:
+      toPlaceholderText(Region) === `\${${regionParameter}}` ? labelOwnRegion(note) : Region,
+  });
   return {
     shape: {
       ...table.shape,

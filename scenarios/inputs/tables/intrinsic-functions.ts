@@ -1,7 +1,13 @@
 import { findNearestName } from "../../../sim/parts/text/nearest.ts";
 import { asObject, isObject, type JsonObject } from "../parsing.ts";
-import { type AddNote, noteAssumed, unknownRegionNote } from "./notes.ts";
-import { isListType, type ParameterValues, splitList } from "./parameters.ts";
+import { type AddNote, noteAssumed } from "./notes.ts";
+import {
+  isListType,
+  type ParameterValues,
+  regionParameter,
+  splitList,
+  stackParameters,
+} from "./parameters.ts";
 import type { Secrets } from "./secrets.ts";
 import { describeDefault, isOn, isOpaqueField, isUnresolved, quote } from "./table-resource.ts";
 import type { TemplateBudget } from "./template-budget.ts";
@@ -102,12 +108,7 @@ function resolveRef(
   note: AddNote,
 ): unknown {
   if (name === "AWS::NoValue") return undefined;
-  // A template does not specify the Region of its stack.
-  if (name === "AWS::Region") {
-    note(unknownRegionNote);
-    return "this-region";
-  }
-  const parameter = asObject(template.Parameters)[name];
+  const parameter = stackParameters.includes(name) ? {} : asObject(template.Parameters)[name];
   if (parameter === undefined) return name in asObject(template.Resources) ? name : { Ref: name };
   const { Type, Default, NoEcho } = asObject(parameter);
   const convert = (written: unknown): unknown => {
@@ -159,14 +160,16 @@ function createConditionEvaluator(
     if (name === "Fn::Equals") {
       const values = list.map(resolve);
       const [one, other] = values.map((each) => JSON.stringify(normalizeScalar(each)));
-      if (one !== other && values.some(isOpen)) {
-        const open = values.find(isOpen);
+      if (one !== other && values.some(isUnresolved)) {
+        const open = values.find(isUnresolved);
+        const needsRegion = JSON.stringify(open).includes(regionParameter);
         note({
           ...noteAssumed(
             "Conditions",
             `A condition compares ${values.map(quote).join(" with ")}, which the file does not resolve, so they are assumed to differ.`,
           ),
-          missing: `the value of ${open === "this-region" ? "AWS::Region" : quote(open)} in a condition`,
+          compared: values,
+          missing: needsRegion ? missingRegion : `the value of ${quote(open)} in a condition`,
         });
       }
       return one === other;
@@ -216,7 +219,7 @@ export function findEnablingParameter(
   return undefined;
 }
 
-const isOpen = (value: unknown): boolean => isUnresolved(value) || value === "this-region";
+const missingRegion = `the Region of the stack (--parameter ${regionParameter}=NAME)`;
 
 /** CloudFormation treats "true" and true as equal. */
 const normalizeScalar = (value: unknown): unknown => (isObject(value) ? value : String(value));

@@ -9,6 +9,8 @@ export interface Note extends TableNote {
   readonly field?: string;
   /** The name of the GSI that has the field, as the file gives it. */
   readonly index?: unknown;
+  /** The values of an undecided comparison in a condition. */
+  readonly compared?: readonly unknown[];
 }
 
 export type AddNote = (note: Note) => void;
@@ -66,6 +68,7 @@ function mergeNotes(notes: readonly Note[]): readonly TableNote[] {
       field: _,
       index: __,
       indexes: ___,
+      compared: _compared,
       ...first
     } = group.find(({ missing }) => missing) ?? group[0]!;
     if (list === undefined) return { ...first, ...mergeSettings(group) };
@@ -87,7 +90,9 @@ function mergeSettings(notes: readonly Note[]): Pick<TableNote, "decides" | "ind
   };
 }
 
-export const unknownRegionNote = noteAssumed(
-  "Region",
-  "The table's own Region is not in the file, so it is called this-region.",
-);
+/** Returns a label for a table's own Region, which the file does not give. */
+export function labelOwnRegion(note: AddNote): string {
+  const text = "The table's own Region is not in the file, so it is called this-region.";
+  note(noteAssumed("Region", text));
+  return "this-region";
+}

@@ -6,6 +6,16 @@ import { isOn, quote } from "./table-resource.ts";
 
 export type ParameterValues = Readonly<Record<string, string>>;
 
+export const regionParameter = "AWS::Region";
+
+/** CloudFormation's pseudo parameters, which a template has without declaring them. */
+export const stackParameters = [
+  regionParameter,
+  "AWS::AccountId",
+  "AWS::Partition",
+  "AWS::StackName",
+];
+
 export class UnknownParameterError extends InputError {
   readonly parameter: string;
 

@@ -3,6 +3,7 @@
 import { asObject, isObject, type JsonObject } from "../parsing.ts";
 import type { TemplateContext } from "./intrinsic-functions.ts";
 import { type AddNote, type Note, noteAssumed } from "./notes.ts";
+import { regionParameter } from "./parameters.ts";
 import type { IncludeLoader } from "./serverless-includes.ts";
 import { listPlugins } from "./serverless-plugins.ts";
 import {
@@ -255,7 +256,7 @@ function lookUpSource(source: string, scope: Scope): unknown {
   };
   if (source === "sls:stage" || source === "self:provider.stage") return assume("stage", "dev");
   if (source === "aws:region" || source === "self:provider.region")
-    return assume("region", "us-east-1");
+    return parameters[regionParameter] ?? assume("region", "us-east-1");
   if (source.startsWith("param:")) return lookUpParameter(source.slice("param:".length), scope);
   if (source.startsWith("env:")) return mayLoadDotenv(scope) ? unread : undefined;
   if (!source.startsWith("self:"))

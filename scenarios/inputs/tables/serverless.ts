@@ -6,7 +6,12 @@ import { compileFunctions, createUnreadInclude } from "./event-sources/serverles
 import type { TemplateContext } from "./intrinsic-functions.ts";
 import { describeUnreadScaling, describeUnreadStructure } from "./missing-values.ts";
 import { type AddNote, type Note, warnIgnored } from "./notes.ts";
-import { validateParameterNames, validateParameterValues } from "./parameters.ts";
+import {
+  regionParameter,
+  stackParameters,
+  validateParameterNames,
+  validateParameterValues,
+} from "./parameters.ts";
 import { createPluginAudit } from "./serverless-plugins.ts";
 import {
   expandVariable,
@@ -86,6 +91,15 @@ export function findServerlessTables(
     ...listSections("Resources"),
     ...Object.values(Resources).flatMap((each) => [each, asObject(each).Type]),
   ].filter(isUnresolved);
+  const readRegion = () => {
+    if ((asObject(expand(service.provider)).region ?? context.parameters.region) === undefined)
+      return {};
+    let isGuess = false;
+    const region = substitute(`\${aws:region}`, ({ missing }) => {
+      isGuess ||= missing !== undefined;
+    });
+    return isGuess || isUnresolved(region) ? {} : { [regionParameter]: String(region) };
+  };
   const noteSources: TemplateContext["noteSources"] = (path, note) => {
     // A variable can stand for the rest of the path.
     const written = path.reduce<unknown>(
@@ -94,12 +108,13 @@ export function findServerlessTables(
     );
     substitute(written, (each) => each.missing && note(each));
   };
-  const tables = findTemplateTables(template, { ...context, noteSources }, substitute, [
+  const parameters = { ...readRegion(), ...context.parameters };
+  const tables = findTemplateTables(template, { ...context, parameters, noteSources }, substitute, [
     ...functions.unread,
     ...externalIncludes.map(createUnreadInclude),
   ]);
   const accepted = [...Object.keys(declarations), ...variables, ...listVariables(parts), ...names];
-  validateParameterNames(context.parameters, accepted, from);
+  validateParameterNames(context.parameters, [...accepted, ...stackParameters], from);
   if (tables.length === 0) {
     throw new InputError(
       externalIncludes.length === 0

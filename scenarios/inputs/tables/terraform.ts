@@ -2,7 +2,7 @@
 
 import { asObjectArray, type JsonObject } from "../parsing.ts";
 import { createEventSourceFinder, type UnreadReceiver } from "./event-sources/terraform-events.ts";
-import { type AddNote, noImpact, noteIgnored, unknownRegionNote, warnIgnored } from "./notes.ts";
+import { type AddNote, labelOwnRegion, noImpact, noteIgnored, warnIgnored } from "./notes.ts";
 import { selectScalingRules } from "./scalable-targets.ts";
 import { isOn, isUnresolved, type TableResource } from "./table-resource.ts";
 import { isLegacyReplica, listAttachments, mergeAttachments } from "./terraform-attachments.ts";
@@ -106,8 +106,7 @@ function listReplicas(
       ),
     );
   if (others.length === 0) return region && !isUnresolved(region) ? [{ RegionName: region }] : [];
-  if (region === undefined) note(unknownRegionNote);
-  return [{ RegionName: region ?? "this-region" }, ...others];
+  return [{ RegionName: region ?? labelOwnRegion(note) }, ...others];
 }
 
 const convertRecovery = (enabled: unknown): JsonObject =>

@@ -1,6 +1,6 @@
 /** Parses a table file in YAML within the limits of a budget. */
 
-import type { Node } from "yaml";
+import type { Node, Pair } from "yaml";
 import { parseYaml, type Yaml, YamlLimitError } from "../yaml-reader.ts";
 import type { TemplateBudget } from "./template-budget.ts";
 
@@ -14,7 +14,9 @@ const indentationHint =
  */
 export function tryParseYaml(text: string, yaml: Yaml, budget: TemplateBudget): unknown {
   try {
-    const { document, problem, locate, toData } = parseYaml(text, yaml);
+    const { document, problem, locate, toData } = parseYaml(text, yaml, {
+      mayRepeat: (path) => isUnread(path, yaml),
+    });
     if (problem !== undefined) {
       const { line, col } = locate(problem.offset);
       const hint = problem.code === "MISSING_CHAR" ? indentationHint : "";
@@ -26,6 +28,29 @@ export function tryParseYaml(text: string, yaml: Yaml, budget: TemplateBudget): 
     if (!(error instanceof YamlLimitError)) return new Error((error as Error).message);
     return budget.createLimitError(error.message);
   }
+}
+
+/** Tables, their auto scaling, and whatever can read their streams. */
+const readTypes =
+  /^AWS::(?:DynamoDB|ApplicationAutoScaling|Kinesis\w*|Pipes|OSIS|CloudFormation)::|::(?:SimpleTable|Application|EventSourceMapping|Alias|Version|TaskDefinition|MODULE)$|^Custom::/;
+
+const readFunctionProperties = [
+  "Events",
+  "FunctionName",
+  "ReservedConcurrentExecutions",
+  "Timeout",
+];
+
+/** PyYAML takes the last of two equal keys, so deployed templates have them. */
+function isUnread(path: readonly Pair[], yaml: Yaml): boolean {
+  const keys = path.map(({ key }) => String(key));
+  const at = keys[0] === "resources" ? 1 : 0;
+  const [section, , , property] = keys.slice(at);
+  const resource = path[at + 1]?.value;
+  const type = yaml.isMap(resource) ? resource.get("Type") : undefined;
+  if (section !== "Resources" || property === undefined || typeof type !== "string") return false;
+  const isReadProperty = type.endsWith("::Function") && readFunctionProperties.includes(property);
+  return !isReadProperty && !readTypes.test(type);
 }
 
 /** `!Ref Name` is short for `{ Ref: Name }`, and `!If [...]` is short for `{ "Fn::If": [...] }`. */

@@ -91,7 +91,8 @@ test("a run that a plan cannot model is billed without storage growth [slow]", a
 test("existing data that scans do not read is reported, also with --quiet [slow]", async (t) => {
   const flags = "--stored 100GB --requests scan --rate 1/s --length 2s --quiet";
   t.regex(await run(t, flags), /not scanned +Scans read only the simulated items/);
-  t.regex((await bill(t, flags)).untold.join(), /scanning/);
+  // A scan of 100 GB takes 13 million read units, which cost $1.64.
+  t.true(line(await bill(t, flags), "reads").onDemand! > 1.6 * 2_628_000);
   t.notRegex(await run(t, "--stored 100GB --rate 1/s --length 2s --quiet"), /not scanned/);
 });
 

@@ -1,5 +1,5 @@
 systems: [ dynamodb ]
-table: { wcu: 5, warmWcu: 6000 }
+table: { wcu: 5, warmWcu: 6000, start: new }
 topology: { timerPhases: random, placement: random }
 workload: { rate: 5..30/s, requests: { put: 3, put-if-absent: 3, get: 2 }, itemBytes: 200B, keys: 200, items: 2 }
 duration: 15s

@@ -1,10 +1,11 @@
 import { readdirSync, readFileSync } from "node:fs";
 import test, { type ExecutionContext } from "ava";
+import { version } from "../../../scenarios/engine/runner/version.ts";
 import { createUser } from "../../user.test-helper.ts";
 
 const corpus = new URL("../../../scenarios/test/regressions/", import.meta.url);
 const readFailure = (name: string) => JSON.parse(readFileSync(new URL(name, corpus), "utf8"));
-const failure = readFailure("no-duplicate-filter.json");
+const failure = { ...readFailure("no-duplicate-filter.json"), version };
 
 const withFiles = (t: ExecutionContext) =>
   createUser(t, {

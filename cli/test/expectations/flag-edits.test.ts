@@ -40,8 +40,8 @@ test("plan tries a new table for a file, as a flag and as an alternative [check]
   const type = setUp(t);
   const { code, out } = await type("plan busy.yaml --start new --max-throttled 0%");
   t.is(code, 1);
-  t.regex(out, /^answer: No. 3.08.% /);
-  t.regex((await type("plan busy.yaml")).out, /Yes.*\(--start new\), the answer is no, with 3.08/);
+  t.regex(out, /^answer: No. 98.3.% .* in 25 s .* for 1 day, 3.08.% /);
+  t.regex((await type("plan busy.yaml")).out, /Yes.*\(--start new\), the answer is no, with 98.3/);
 });
 
 test("a file takes table flags and flags for its phases, and my-table takes paths [check]", async (t) => {

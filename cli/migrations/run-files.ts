@@ -43,7 +43,7 @@ export function migrateRunFile<Run extends StoredRun>(run: Run): Run {
 }
 
 export function migrateShrunkFile<File extends StoredShrunkRun>(file: File): File {
-  if (!hasOldNames(file)) return file;
+  if (!hasOldNames(file)) return withReleaseCommit(file);
   const { scenario, breaks, faults, operations } = file;
   return {
     ...migrateSharedFields(file),

@@ -44,6 +44,7 @@ const small = scenario({
   workload: openLoop({
     arrivals: poisson({ perSecond: 10 }),
     writes: 0.5,
+    reads: "strong",
     keys: uniformKeys({ keys: 2 }),
   }),
   duration: seconds(2),

@@ -13,6 +13,7 @@ const build = (keys: object = {}) => q.buildScenario({ ...small, ...keys } as ne
 const load = q.openLoop({
   arrivals: q.poisson({ perSecond: 25 }),
   writes: 0.5,
+  reads: "strong",
   keys: q.uniformKeys({ keys: 2 }),
 });
 

@@ -40,7 +40,11 @@ const createComparison = (name: string, title: string, system: System): Benchmar
 
 export const systems: readonly Benchmark[] = [
   createComparison("dynamo", "Dynamo", dynamo()),
-  createComparison("cassandra", "Cassandra", cassandra()),
+  createComparison("cassandra", "Cassandra", cassandra({ writeConsistency: "QUORUM" })),
   createComparison("mongodb", "MongoDB", mongodb()),
-  createComparison("relational", "a relational database", relational()),
+  createComparison(
+    "relational",
+    "a relational database",
+    relational({ synchronousStandbys: 1, lockService: "shared" }),
+  ),
 ];

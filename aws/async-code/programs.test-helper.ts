@@ -46,6 +46,7 @@ export function createScenario(
     workload: q.openLoop({
       arrivals: q.poisson({ perSecond: 20 }),
       writes: 0.5,
+      reads: "strong",
       keys: q.uniformKeys({ keys: 2 }),
     }),
     faults: [],

@@ -56,7 +56,7 @@ test("a request log names the key whose item collection would fill first", (t) =
       rejected: [],
       rejectedCount: 0,
     } as const;
-    return planCapacity({ table, workload: recorded({ log }) }).caveats.join();
+    return planCapacity({ table, workload: recorded({ log, reads: "strong" }) }).caveats.join();
   };
   // Three items of 2,000 bytes with their LSI entries, in 4 s, fill 10 GB in 82.9 days.
   t.regex(listCaveats(withLsi), /the key sensor keeps growing .* after 82\.9\sdays/);

@@ -54,7 +54,12 @@ test("puts, updates and deletes in a request log write the GSI", (t) => {
     bytes: [1_024, 1_024, 1_024],
     clients: [-1, -1, -1],
   };
-  const { metrics } = runTable(t, { indexes }, {}, { workload: recorded({ log }) });
+  const { metrics } = runTable(
+    t,
+    { indexes },
+    {},
+    { workload: recorded({ log, reads: "strong" }) },
+  );
   t.is(metrics.onDemandCostPerMillion, 1.25);
 });
 

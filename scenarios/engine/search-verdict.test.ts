@@ -47,6 +47,7 @@ function createScenario(acknowledges: boolean, durability = q.acknowledgedWrites
     workload: q.openLoop({
       arrivals: q.poisson({ perSecond: 20 }),
       writes: 0.5,
+      reads: "strong",
       keys: q.uniformKeys({ keys: 1_000_000 }),
     }),
     faults: [],

@@ -31,9 +31,9 @@ const stalls = [
 ];
 
 for (const [system, timeout, attempts, retryOnUnknownOutcome] of [
-  [cassandra(), "2s", "2", "none"],
+  [cassandra({ writeConsistency: "QUORUM" }), "2s", "2", "none"],
   [dynamo(), "1s", "2", "idempotent"],
-  [relational(), "5s", "3", "none"],
+  [relational({ synchronousStandbys: 1, lockService: "shared" }), "5s", "3", "none"],
 ] as const) {
   test(`${system.name} clients have their own defaults and sources`, (t) => {
     const shown = describeClientSettings(system, resolveClientSettings(system, {}, {}));
@@ -50,9 +50,14 @@ for (const [system, timeout, attempts, retryOnUnknownOutcome] of [
 }
 
 for (const system of [
-  cassandra(),
-  cassandra({ defaultIdempotence: true }),
-  relational({ leaderLockRenewalInterval: seconds(1), crashRecoveryDuration: ms(0) }),
+  cassandra({ writeConsistency: "QUORUM" }),
+  cassandra({ writeConsistency: "QUORUM", defaultIdempotence: true }),
+  relational({
+    synchronousStandbys: 1,
+    lockService: "shared",
+    leaderLockRenewalInterval: seconds(1),
+    crashRecoveryDuration: ms(0),
+  }),
 ]) {
   const marked = system.settings.some(
     (each) => each.name === "defaultIdempotence" && !each.isDefault,
@@ -102,7 +107,7 @@ test("a Dynamo client repeats a plain put after an unknown outcome, but never an
 test("Cassandra retries only idempotent statements, and only after a closed connection [slow]", (t) => {
   const listRetried = (defaultIdempotence: boolean, fault: FaultSpec): readonly string[] => {
     const { operations } = runWithHistory({
-      system: cassandra({ defaultIdempotence, tokenAware: false }),
+      system: cassandra({ writeConsistency: "QUORUM", defaultIdempotence, tokenAware: false }),
       workload: createWorkload({ get: 1, put: 1, conditionalPut: 1 }),
       faults: [pause({ machine: "storage-b-1", ...between(100, 600) }), fault],
       duration: seconds(3),
@@ -125,7 +130,12 @@ test("a Cassandra retry keeps its timestamp, so it does not overwrite a later wr
   const put = { kind: "put", key: "k", condition: undefined, bytes: 10 } as const;
   const readFinalValue = (timestampSource: "client" | "coordinator") => {
     const { operations, result } = runWithHistory({
-      system: cassandra({ defaultIdempotence: true, clockError: ms(0), timestampSource }),
+      system: cassandra({
+        writeConsistency: "QUORUM",
+        defaultIdempotence: true,
+        clockError: ms(0),
+        timestampSource,
+      }),
       workload: scriptedWorkload([
         { at: ms(100), client: 0, call: { ...put, value: "earlier" } },
         { at: ms(1_000), client: 1, call: { ...put, value: "later" } },
@@ -151,6 +161,8 @@ test("a Cassandra retry keeps its timestamp, so it does not overwrite a later wr
 
 test("final reads are retried until they succeed, even if the driver retries nothing", (t) => {
   const system = relational({
+    synchronousStandbys: 1,
+    lockService: "shared",
     leaderLockTtl: seconds(1),
     leaderLockRenewalInterval: ms(300),
     healthCheckInterval: ms(100),

@@ -34,7 +34,10 @@ for (const [kind, check, expected] of [
 }
 
 test("a Cassandra replica that keeps no Paxos state at all is found", (t) => {
-  const run = { system: cassandra(), workload: createWorkload({ conditionalPut: 1 }, {}, 10) };
+  const run = {
+    system: cassandra({ writeConsistency: "QUORUM" }),
+    workload: createWorkload({ conditionalPut: 1 }, {}, 10),
+  };
   const reason = checkMutation(
     run,
     "cassandra-promises-are-kept",
@@ -48,7 +51,10 @@ test("a Cassandra replica that keeps no Paxos state at all is found", (t) => {
 });
 
 test("a Cassandra coordinator that attempts a write with too few live replicas is found", (t) => {
-  const run = { system: cassandra(), workload: createWorkload({ put: 1 }, {}, 10) };
+  const run = {
+    system: cassandra({ writeConsistency: "QUORUM" }),
+    workload: createWorkload({ put: 1 }, {}, 10),
+  };
   const reason = checkMutation(
     run,
     "cassandra-unavailable-is-justified",
@@ -64,7 +70,7 @@ test("a Cassandra coordinator that attempts a write with too few live replicas i
 
 test("a Cassandra batch that skips the batch log is found", (t) => {
   const run = {
-    system: cassandra(),
+    system: cassandra({ writeConsistency: "QUORUM" }),
     workload: createWorkload({ transactWrite: 1 }, { transactions: { items: 2 } }, 10),
   };
   const reason = checkMutation(
@@ -123,7 +129,10 @@ test("a MongoDB transaction that expires early is found", (t) => {
 });
 
 test("a relational promotion without stored votes is found although it emits no mark", (t) => {
-  const run = { system: relational(), workload: createWorkload({ put: 1 }, {}, 10) };
+  const run = {
+    system: relational({ synchronousStandbys: 1, lockService: "shared" }),
+    workload: createWorkload({ put: 1 }, {}, 10),
+  };
   const reason = checkMutation(
     run,
     "relational-promotions-are-safe",

@@ -20,7 +20,7 @@ import { region, scenario, seconds, uniformKeys } from "quorate";
 export default scenario({
   name: "mine",
   topology: { zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 1 })), ...region },
-  workload: openLoop({ arrivals: poisson({ perSecond: 20 }), writes: 0.5, keys: uniformKeys({ keys: 5 }) }),
+  workload: openLoop({ arrivals: poisson({ perSecond: 20 }), writes: 0.5, reads: "strong", keys: uniformKeys({ keys: 5 }) }),
   faults: [],
   duration: seconds(1),
   cases: [{ system: dynamodb(), expect: [holds(acknowledgedWritesSurvive)] }],

@@ -82,7 +82,7 @@ const compare = (name: string) => holds({
 export default scenario({
   name: "mine",
   topology: { zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 1 })), ...region },
-  workload: openLoop({ arrivals: poisson({ perSecond: 50 }), writes: 0.5, keys: uniformKeys({ keys: 5 }) }),
+  workload: openLoop({ arrivals: poisson({ perSecond: 50 }), writes: 0.5, reads: "strong", keys: uniformKeys({ keys: 5 }) }),
   faults: [],
   duration: seconds(1),
   cases: ["one", "two", "three"].map((name) => ({ name, system: dynamodb(), expect: [compare(name)] })),

@@ -51,7 +51,7 @@ const kinds: Record<string, FalseExpectation> = {
     expect: { holds: ["no-lost-updates"] },
     file: increments,
     code: "q.holds(q.noLostUpdates)",
-    fields: `workload: q.openLoop({ arrivals: q.poisson({ perSecond: 12 }), keys: q.uniformKeys({ keys: 1 }), mix: { increment: 1 } }),
+    fields: `workload: q.openLoop({ arrivals: q.poisson({ perSecond: 12 }), keys: q.uniformKeys({ keys: 1 }), mix: { increment: 1 }, reads: "strong" }),
       topology: (({ topology, cases }) => cases[0].topology ?? topology)(q.buildScenario(${JSON.stringify(plain)})),`,
   },
   "a check that is not guaranteed": {

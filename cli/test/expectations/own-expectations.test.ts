@@ -121,7 +121,9 @@ for (const [label, command, code] of [
   [
     "no lost updates",
     "sweep --faults random",
-    formatModule("{ system: q.cassandra(), expect: [q.holds(q.noLostUpdates)] }"),
+    formatModule(
+      '{ system: q.cassandra({ writeConsistency: "QUORUM" }), expect: [q.holds(q.noLostUpdates)] }',
+    ),
   ],
 ])
   test(`${command} is unknown if "${label}" has nothing to examine in ten runs [check]`, async (t) => {

@@ -36,14 +36,14 @@ export const rollbackFile = {
 };
 
 export const rollbackFields = `duration: q.seconds(20),
-  workload: q.openLoop({ arrivals: q.poisson({ perSecond: 10 }), writes: 0.8, keys: q.uniformKeys({ keys: 20 }) }),
+  workload: q.openLoop({ arrivals: q.poisson({ perSecond: 10 }), writes: 0.8, reads: "strong", keys: q.uniformKeys({ keys: 20 }) }),
   faults: [q.networkPartition({ groups: [["a"], ["b", "c"]], from: q.seconds(1), until: q.seconds(18) })],`;
 
 export const weakMongoDb = `q.mongodb().with({ writeConcern: "1" })`;
 
 const defaultFields = `name: "mine", faults: [], duration: q.seconds(2),
   topology: { zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 1 })), ...q.region, warmStart: true },
-  workload: q.openLoop({ arrivals: q.poisson({ perSecond: 12 }), keys: q.uniformKeys({ keys: 1 }), writes: 0.6 }),`;
+  workload: q.openLoop({ arrivals: q.poisson({ perSecond: 12 }), keys: q.uniformKeys({ keys: 1 }), writes: 0.6, reads: "strong" }),`;
 
 const header = `import * as q from "quorate";\nexport { q };\n`;
 

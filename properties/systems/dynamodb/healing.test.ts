@@ -60,6 +60,7 @@ function runTrial(trial: Trial) {
     workload: openLoop({
       arrivals: poisson({ perSecond: 150 }),
       mix: { put: 2, get: 1 },
+      reads: "strong",
       keys: uniformKeys({ keys: 3_000 }),
       table: "orders",
     }),

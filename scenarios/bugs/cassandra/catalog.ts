@@ -112,6 +112,7 @@ export default [
     workload: openLoop({
       arrivals: poisson({ perSecond: 200 }),
       mix: { put: 0.5, query: 0.5 },
+      reads: "strong",
       keys: uniformKeys({ keys: 20 }),
       attributes: [
         { name: "customer", values: prefixed({ prefix: "", keys: uniformKeys({ keys: 5 }) }) },

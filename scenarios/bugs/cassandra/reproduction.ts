@@ -23,7 +23,7 @@ interface ReproductionOptions {
 }
 
 export const createWorkload = (mix: Partial<Mix>, keys = 40, perSecond = 100) =>
-  openLoop({ arrivals: poisson({ perSecond }), mix, keys: uniformKeys({ keys }) });
+  openLoop({ arrivals: poisson({ perSecond }), mix, reads: "strong", keys: uniformKeys({ keys }) });
 
 const defaultWorkload = createWorkload({ get: 0.5, put: 0.5 });
 
@@ -66,7 +66,15 @@ const createReproduction = ({
     settle: seconds(4),
     seeds: { first: 1, count: 20 },
     cases: [
-      { system: cassandra({ ...fastTimers, commitlogSync: "batch", ...config }), expect: [] },
+      {
+        system: cassandra({
+          writeConsistency: "QUORUM",
+          ...fastTimers,
+          commitlogSync: "batch",
+          ...config,
+        }),
+        expect: [],
+      },
     ],
   });
 

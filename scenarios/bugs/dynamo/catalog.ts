@@ -40,6 +40,7 @@ interface Reproduction {
 const defaultWorkload = openLoop({
   arrivals: poisson({ perSecond: 100 }),
   mix: { get: 0.5, put: 0.5 },
+  reads: "strong",
   keys: uniformKeys({ keys: 40 }),
 });
 

@@ -31,6 +31,7 @@ const createTenantsInBothRegions = (
   Object.entries(regions).map(([name, zones]) => ({
     name,
     workload: openLoop({
+      reads: "strong",
       ...load,
       arrivals: poisson({ perSecond }),
       table: `${name}:orders`,
@@ -100,6 +101,7 @@ const threeRegions: Reproduction = {
     workload: openLoop({
       arrivals: poisson({ perSecond: 120 }),
       writes: name === "us" ? 0.5 : 0,
+      reads: "strong",
       keys: uniformKeys({ keys: 10 }),
       table: "orders",
       retries: false,

@@ -36,6 +36,7 @@ const createWriters = (load: Partial<Load> = {}, perSecond = 60): readonly Tenan
         },
       ],
       retries: false,
+      reads: "strong",
       ...load,
     }),
     zones: { a: 1, b: 1, c: 1 },

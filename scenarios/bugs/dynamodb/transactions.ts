@@ -71,6 +71,7 @@ const createEarlyTenant = ({ load = {}, perSecond }: Reproduction): readonly Ten
       keys: uniformKeys({ keys: 50 }),
       table: "orders",
       retries: false,
+      reads: "strong",
       ...(load as Partial<Load>),
     }),
     zones: { a: 2, b: 2, c: 2 },

@@ -58,7 +58,17 @@ const createReproduction = ({ faults = [], options, workload = defaultWorkload }
     duration: seconds(5),
     settle: seconds(3),
     seeds: { first: 1, count: 20 },
-    cases: [{ system: relational({ ...fastFailover, ...options }), expect: [] }],
+    cases: [
+      {
+        system: relational({
+          synchronousStandbys: 1,
+          lockService: "shared",
+          ...fastFailover,
+          ...options,
+        }),
+        expect: [],
+      },
+    ],
   });
 
 /** Partitions the first primary and its clients from the other servers. */

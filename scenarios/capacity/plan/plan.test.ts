@@ -222,7 +222,10 @@ test("a request log and a preset give their own rates and sizes", (t) => {
     rejected: [],
     rejectedCount: 0,
   } as const;
-  const plan = planCapacity({ table: { indexes: [gsi] }, workload: recorded({ log }) });
+  const plan = planCapacity({
+    table: { indexes: [gsi] },
+    workload: recorded({ log, reads: "strong" }),
+  });
   t.like(plan, { requests: 3, length: 3 * second });
   t.deepEqual(
     plan.resources.map(({ read, write }) => [read.consumedUnits, write.consumedUnits]),

@@ -118,6 +118,7 @@ export default scenario({
       system: dynamo({ conflictResolution: "last-writer-wins" }),
       workload: closedLoop({
         mix: { addToSet: 1 },
+        reads: "strong",
         keys: hotSpot({ share: 1, of: [key], others: uniformKeys({ keys: 1 }) }),
       }),
       faults: [],

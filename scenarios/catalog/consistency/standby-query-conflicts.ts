@@ -16,6 +16,8 @@ const source = "PostgreSQL manual, hot standby, handling query conflicts";
  */
 const createSystem = (changes: Options) =>
   relational({
+    synchronousStandbys: 1,
+    lockService: "shared",
     standbyReads: true,
     scanDuration: seconds(2),
     maxStandbyDelay: seconds(1),

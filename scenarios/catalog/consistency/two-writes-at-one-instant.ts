@@ -72,7 +72,7 @@ export default scenario({
   cases: [
     {
       name: "plain writes",
-      system: cassandra({ clockError: ms(0) }),
+      system: cassandra({ writeConsistency: "QUORUM", clockError: ms(0) }),
       expect: [
         breaks(cassandraRowsComeFromOneWrite, "the tie is broken separately for each column"),
         holds(cassandraReplicasConverge),
@@ -80,7 +80,7 @@ export default scenario({
     },
     {
       name: "lightweight transactions",
-      system: cassandra({ clockError: ms(0) }),
+      system: cassandra({ writeConsistency: "QUORUM", clockError: ms(0) }),
       workload: scriptedWorkload(createRequests({ kind: "absent" })),
       expect: [holds(cassandraRowsComeFromOneWrite), reached("paxos-agreed", 18)],
     },

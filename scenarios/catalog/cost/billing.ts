@@ -32,7 +32,7 @@ function createRounds(times: number, inSeconds: readonly number[]) {
       }
     }
   }
-  return recorded({ log: readRequestLog(lines) });
+  return recorded({ log: readRequestLog(lines), reads: "strong" });
 }
 
 const tenSeconds = Array.from({ length: 10 }, (_, second) => second);

@@ -36,6 +36,7 @@ function createWorkload({ mix, perSecond }: LoadPoint, retries: boolean) {
   return openLoop({
     arrivals: poisson({ perSecond, ...rates }),
     writes: writeFractions[mix],
+    reads: "strong",
     keys: uniformKeys({ keys: 10_000 }),
     valueBytes: 900,
     table: "orders",

@@ -44,6 +44,7 @@ const createCustomers = (getTableName: (region: string) => string): readonly Ten
     workload: closedLoop({
       think: constant(ms(40)),
       mix: { put: 0.4, get: 0.6 },
+      reads: "strong",
       keys: uniformKeys({ keys: 60 }),
       table: getTableName(region),
     }),

@@ -38,6 +38,7 @@ const createCustomers = (
     workload: openLoop({
       arrivals: poisson({ perSecond }),
       mix: { put: 0.4, get: 0.6 },
+      reads: "strong",
       keys: uniformKeys({ keys: 600 }),
       table: getTableName(name),
     }),

@@ -43,6 +43,7 @@ const inserts = ({ perSecond, keys, sort }: InsertWorkload) =>
     arrivals: poisson({ perSecond }),
     mix: { put: 1 },
     keys,
+    reads: "strong",
     ...(sort === undefined ? {} : { sort }),
     table: "orders",
     retries: false,

@@ -14,6 +14,7 @@ const createWorkload = (mix: Partial<Mix>) =>
   openLoop({
     arrivals: poisson({ perSecond: 100 }),
     mix,
+    reads: "strong",
     keys: uniformKeys({ keys: 50 }),
     table: "orders",
   });

@@ -27,7 +27,12 @@ type TenantWorkload = Omit<Load, "table"> & { readonly perSecond: number };
 const createTenant = (name: string, { perSecond, ...load }: TenantWorkload): Tenant => ({
   name,
   zones,
-  workload: openLoop({ arrivals: poisson({ perSecond }), table: "orders", ...load }),
+  workload: openLoop({
+    arrivals: poisson({ perSecond }),
+    table: "orders",
+    reads: "strong",
+    ...load,
+  }),
 });
 
 /** Writes 200 orders per second across ten customers, for 5 s. */

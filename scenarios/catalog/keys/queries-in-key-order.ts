@@ -42,6 +42,7 @@ const createTenant = (name: string, table: string, options: TenantOptions): Tena
       keys: uniformKeys({ keys }),
       sort,
       table,
+      reads: "strong",
       ...(queries === undefined ? {} : { queries }),
       ...(valueBytes === undefined ? {} : { valueBytes }),
       scans: { limit: 40 },

@@ -35,6 +35,7 @@ const nodeOutage = (until: number, machine = "storage-c-1") =>
  */
 const createSystem = (changes: Partial<Config> = {}) =>
   cassandra({
+    writeConsistency: "QUORUM",
     hintWindow: seconds(10),
     gcGrace: seconds(40),
     commitlogSyncPeriod: seconds(1),

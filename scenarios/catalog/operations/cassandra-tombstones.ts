@@ -44,7 +44,7 @@ const pollingQueries = Array.from(
  * to simulate.
  */
 const createSystem = (changes: Partial<Config> = {}) =>
-  cassandra({ tombstoneFailureThreshold: 500, ...changes });
+  cassandra({ writeConsistency: "QUORUM", tombstoneFailureThreshold: 500, ...changes });
 
 /**
  * At most 50 jobs are live at a time, but each query also scans the tombstones of all earlier jobs.

@@ -107,6 +107,7 @@ export default scenario({
   workload: openLoop({
     arrivals: poisson({ perSecond: 60 }),
     writes: 0.5,
+    reads: "strong",
     keys: uniformKeys({ keys: 300 }),
   }),
   faults: [

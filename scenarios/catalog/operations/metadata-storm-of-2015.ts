@@ -82,6 +82,7 @@ export default scenario({
   workload: openLoop({
     arrivals: poisson({ perSecond: 20 }),
     writes: 0.5,
+    reads: "strong",
     keys: uniformKeys({ keys: 300 }),
   }),
   faults: [networkPartition({ groups: [[metadataMachine], ["a", "b", "c"]], ...disruption })],

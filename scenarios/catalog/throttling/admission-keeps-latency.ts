@@ -33,6 +33,7 @@ const load = {
  */
 const createWorkload = (times: number) =>
   openLoop({
+    reads: "strong",
     ...load,
     arrivals: poisson({ perSecond: (published.reads + published.writes) * times }),
     writes: 0.25,
@@ -58,13 +59,19 @@ const warmUpEnd = ms(1_100);
 const warmUp: readonly Tenant[] = [
   {
     name: "first",
-    workload: openLoop({ ...load, arrivals: poisson({ perSecond: 2_100 }), writes: 0.95 }),
+    workload: openLoop({
+      reads: "strong",
+      ...load,
+      arrivals: poisson({ perSecond: 2_100 }),
+      writes: 0.95,
+    }),
     zones,
     until: warmUpEnd,
   },
   {
     name: "large",
     workload: openLoop({
+      reads: "strong",
       ...load,
       arrivals: poisson({ perSecond: 1_300 }),
       writes: 0,
@@ -261,13 +268,13 @@ export default scenario({
     // The server's log disk handles about 6,700 commits per second without group commit.
     {
       name: "relational server, half the limits",
-      system: relational({ groupCommit: false }),
+      system: relational({ synchronousStandbys: 1, lockService: "shared", groupCommit: false }),
       tenants: steady(0.5),
       expect: [],
     },
     {
       name: "relational server, 8 times the limits",
-      system: relational({ groupCommit: false }),
+      system: relational({ synchronousStandbys: 1, lockService: "shared", groupCommit: false }),
       tenants: steady(8, { until: ms(300) }),
       expect: [
         breaks(

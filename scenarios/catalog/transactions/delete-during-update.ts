@@ -17,6 +17,8 @@ const source = "github.com/ept/hermitage, predicate-many-preceders for write pre
  */
 const createSystem = (isolation: string, options: Options = {}) =>
   relational({
+    synchronousStandbys: 1,
+    lockService: "shared",
     jobs: [
       { every: ms(500), adds: 1 },
       { every: ms(500), equals: 4, isolation },

@@ -41,7 +41,13 @@ const nodes = ["a", "b", "c"].flatMap((zone) =>
  * is synced before each response, because Paxos does not tolerate the loss of a promise.
  */
 const system = (changes: Partial<Config> = {}) =>
-  cassandra({ gossipInterval: ms(200), clockError: ms(50), commitlogSync: "batch", ...changes });
+  cassandra({
+    writeConsistency: "QUORUM",
+    gossipInterval: ms(200),
+    clockError: ms(50),
+    commitlogSync: "batch",
+    ...changes,
+  });
 
 /** Each zone is a data center with its own replicas and runs Paxos independently. */
 const localSerialSystem = judgedAsLinearizable(

@@ -265,6 +265,7 @@ const defaultTemplate = (system: System): Template => ({
   workload: openLoop({
     arrivals: poisson({ perSecond: 100 }),
     writes: 0.5,
+    reads: "strong",
     keys: uniformKeys({ keys: 2 }),
   }),
   cases: [{ system, expect: [] }],

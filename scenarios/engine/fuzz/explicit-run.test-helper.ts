@@ -56,7 +56,13 @@ export const createWorkload = (
   load: Partial<Load> = {},
   perSecond = 100,
 ): Workload =>
-  openLoop({ arrivals: poisson({ perSecond }), mix, keys: uniformKeys({ keys: 4 }), ...load });
+  openLoop({
+    arrivals: poisson({ perSecond }),
+    mix,
+    keys: uniformKeys({ keys: 4 }),
+    reads: "strong",
+    ...load,
+  });
 
 export const between = (from: number, until: number): FaultInterval => ({
   from: ms(from),

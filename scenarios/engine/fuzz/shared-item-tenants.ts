@@ -75,6 +75,7 @@ export function drawSharedItemTenants(
         ? { transaction: 5, update: 1, delete: kinds.includes("delete") ? 1 : 0 }
         : Object.fromEntries(weights),
       keys: uniformKeys({ keys: hasSortKeys ? Math.ceil(keys / 2) : keys }),
+      reads: "strong",
       ...(hasSortKeys && { sort: drawnSorts({ of: 3 }) }),
       valueBytes: 20,
       attributes: [{ name: indexedAttribute, values: uniformKeys({ keys: 2 }), absent: 0.2 }],

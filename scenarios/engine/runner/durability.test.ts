@@ -94,9 +94,12 @@ test("rows that expire by TTL are not lost", (t) => {
     writes: 1,
     keys: uniformKeys({ keys: 5 }),
   });
-  const { measures, evidence, history } = runOnManyKeys(cassandra({ timeToLive: seconds(1) }), {
-    workload,
-  });
+  const { measures, evidence, history } = runOnManyKeys(
+    cassandra({ writeConsistency: "QUORUM", timeToLive: seconds(1) }),
+    {
+      workload,
+    },
+  );
   t.is(measures.lost?.value, 0);
   t.is(evidence!.writesReadBack, evidence!.writesAcknowledged);
   t.not(summarizeLostWrites({ operations: history.operations }).length, 0);

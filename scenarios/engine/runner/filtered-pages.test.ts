@@ -35,7 +35,12 @@ function pagesOf(load: Partial<Load>) {
         zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 1 })),
         ...region,
       },
-      workload: openLoop({ arrivals: poisson({ perSecond: 100 }), ...puts, ...load }),
+      workload: openLoop({
+        arrivals: poisson({ perSecond: 100 }),
+        reads: "strong",
+        ...puts,
+        ...load,
+      }),
       faults: [],
       duration: seconds(5),
       seeds: { first: 1, count: 1 },

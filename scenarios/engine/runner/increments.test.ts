@@ -24,7 +24,12 @@ function run(mix: Partial<Mix>, clients: number, mode: "fast" | "check" = "fast"
       withinZone: constant(ms(1)),
       acrossZones: constant(ms(1)),
     },
-    workload: closedLoop({ mix, keys: uniformKeys({ keys: 1 }), think: constant(ms(5)) }),
+    workload: closedLoop({
+      mix,
+      reads: "strong",
+      keys: uniformKeys({ keys: 1 }),
+      think: constant(ms(5)),
+    }),
     faults: [],
     duration: seconds(1),
     settle: seconds(1),

@@ -63,6 +63,9 @@ test("replicas are compared after more than 200,000 operations [slow]", (t) => {
     (_, index) => `${index * 500},${index % 100 === 0 ? "put" : "get"},key-${index % 1_001},100`,
   );
   const log = readRequestLog(["time_us,operation,key,bytes", ...lines], {});
-  const { result } = runScenario(aRecordedDay, { ...given, workload: recorded({ log }) }).recording;
+  const { result } = runScenario(aRecordedDay, {
+    ...given,
+    workload: recorded({ log, reads: "strong" }),
+  }).recording;
   t.is(result.cases[0]!.measures.divergentKeysAtEnd?.value, 0);
 });

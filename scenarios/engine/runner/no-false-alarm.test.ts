@@ -20,7 +20,7 @@ const readsAlone = (count: number): string[] => [
 
 for (const count of [1, 300]) {
   test(`a log of only ${count} reads fails no check, because empty replicas agree [check]`, (t) => {
-    const workload = recorded({ log: readRequestLog(readsAlone(count)) });
+    const workload = recorded({ log: readRequestLog(readsAlone(count)), reads: "strong" });
     const { result } = runScenario(aRecordedDay, { ...plain, workload }).recording;
     t.is(result.verdict, "unknown", result.sentence);
     t.is(result.cases[0]!.measures.requestsServed?.value, 1);

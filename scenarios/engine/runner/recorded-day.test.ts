@@ -8,7 +8,7 @@ import { runScenario } from "../run.ts";
 import { csvLog, jsonLog, twitterLog } from "./recorded-logs.test-helper.ts";
 
 const replay = (lines: readonly string[]) => {
-  const workload = recorded({ log: readRequestLog(lines) });
+  const workload = recorded({ log: readRequestLog(lines), reads: "strong" });
   const options = { seed: 7, workload, mode: "fast", record: false } as const;
   return runScenario(aRecordedDay, options).recording.result;
 };

@@ -24,6 +24,7 @@ function run(clients: number, mode: "fast" | "check" = "fast") {
     },
     workload: closedLoop({
       mix: { increment: 1 },
+      reads: "strong",
       keys: uniformKeys({ keys: 1 }),
       think: constant(ms(5)),
     }),

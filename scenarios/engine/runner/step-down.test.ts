@@ -14,7 +14,12 @@ const systems: readonly (readonly [string, (timeline: unknown[]) => Scenario, Du
   ["a DynamoDB table", onPartition, ms(500)],
   ["a DynamoDB partition", (timeline) => onSystem(timeline, dynamodb()), ms(700)],
   ["MongoDB", (timeline) => onSystem(timeline, mongodb()), seconds(2)],
-  ["PostgreSQL", (timeline) => onSystem(timeline, relational(), 10), seconds(4)],
+  [
+    "PostgreSQL",
+    (timeline) =>
+      onSystem(timeline, relational({ synchronousStandbys: 1, lockService: "shared" }), 10),
+    seconds(4),
+  ],
 ];
 
 const measureOutage = ({ measures }: ReturnType<typeof runFirst>) =>
@@ -39,7 +44,11 @@ test("a leader that has stepped down can lead again", (t) => {
 });
 
 test("a PostgreSQL primary takes the lock back if no standby can", (t) => {
-  const system = relational({ neverPromoted: ["b", "c"] });
+  const system = relational({
+    synchronousStandbys: 1,
+    lockService: "shared",
+    neverPromoted: ["b", "c"],
+  });
   const result = runFirst(onSystem([{ at: "2s", switchover: "primary" }], system, 30));
   t.is(result.verdict, "holds");
   t.is(result.facts!.leadership!.failovers, 0);
@@ -56,7 +65,13 @@ for (const [name, build, maxOutage] of systems.slice(0, 2)) {
 }
 
 test("a leaderless system rejects a step-down", (t) => {
-  t.throws(() => listTargets(onSystem([{ at: "1s", "step-down": "leader" }], cassandra())), {
-    message: /needs an elected leader, but cassandra has none/,
-  });
+  t.throws(
+    () =>
+      listTargets(
+        onSystem([{ at: "1s", "step-down": "leader" }], cassandra({ writeConsistency: "QUORUM" })),
+      ),
+    {
+      message: /needs an elected leader, but cassandra has none/,
+    },
+  );
 });

@@ -19,6 +19,7 @@ const load = (about: Partial<Load>, perSecond = 40) =>
     arrivals: poisson({ perSecond }),
     mix: { put: 1 },
     keys: uniformKeys({ keys: 4 }),
+    reads: "strong",
     ...about,
   });
 

@@ -31,6 +31,7 @@ function reasons(asks: "put" | "query", capacity: Capacity, index: Capacity): re
       workload: openLoop({
         arrivals: poisson({ perSecond: 300 }),
         mix: asks === "put" ? { put: 1 } : { put: 0.1, query: 0.9 },
+        reads: "strong",
         keys: uniformKeys({ keys: 1_000 }),
         valueBytes: 200,
         table: "orders",

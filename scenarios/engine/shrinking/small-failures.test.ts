@@ -72,6 +72,7 @@ test("error.shrunk carries its draws, so it fails again, also in check mode [slo
 
 test("a duplicated Cassandra request among many faults shrinks to at most two faults [slow]", (t) => {
   const system = cassandra({
+    writeConsistency: "QUORUM",
     gossipInterval: ms(300),
     hintDeliveryInterval: seconds(1),
     repairInterval: seconds(3),

@@ -36,7 +36,9 @@ const systems: Readonly<Record<string, readonly [System, ConformanceOptions?]>> 
   "transactions request by request": [lockingStore(), { seeds: 4 }],
   // With a periodic commit log, a power loss of all machines loses acknowledged writes.
   // Ten short runs show that it is not linearizable only with a larger clock error.
-  cassandra: [cassandra({ commitlogSync: "batch", clockError: ms(10) })],
+  cassandra: [
+    cassandra({ writeConsistency: "QUORUM", commitlogSync: "batch", clockError: ms(10) }),
+  ],
   // The runs are short, so elections must be fast.
   mongodb: [mongodb({ electionTimeout: seconds(1), memberHeartbeatInterval: ms(200) })],
   "mongodb, sharded": [
@@ -44,6 +46,8 @@ const systems: Readonly<Record<string, readonly [System, ConformanceOptions?]>> 
   ],
   relational: [
     relational({
+      synchronousStandbys: 1,
+      lockService: "shared",
       leaderLockTtl: seconds(1),
       leaderLockRenewalInterval: ms(200),
       healthCheckInterval: ms(200),

@@ -297,6 +297,7 @@ function checkIsolation({ run, options }: Runner, isolation: string): Conformanc
       isolation,
     },
     think: constant(ms(20)),
+    reads: "strong",
     ...(table === undefined ? {} : { table }),
   });
   const expect = [holds(transactionsSerializable)];

@@ -18,7 +18,10 @@ import { prepare } from "../runner/prepare/prepare.ts";
 import { type Scenario, scenario } from "../scenario.ts";
 import { simulate } from "./simulate.ts";
 
-const sql: Scenario = scenario({ ...healthyDay, cases: [{ system: relational(), expect: [] }] });
+const sql: Scenario = scenario({
+  ...healthyDay,
+  cases: [{ system: relational({ synchronousStandbys: 1, lockService: "shared" }), expect: [] }],
+});
 
 /**
  * One scenario per system. The fleet is included because it uses settings that a single partition

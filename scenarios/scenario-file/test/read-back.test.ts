@@ -186,7 +186,7 @@ test("compare times the reads from each database's own acknowledgments [slow]", 
   });
   const contenders = ["ONE", "QUORUM"].map((level) => ({
     name: level,
-    system: cassandra(),
+    system: cassandra({ writeConsistency: "QUORUM" }),
     level: { reads: level, writes: level },
   }));
   for (const each of [built, inCode]) {

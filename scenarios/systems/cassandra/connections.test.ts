@@ -35,7 +35,7 @@ function run(
   }: Partial<Config> & { seed?: number; perSecond?: number } = {},
   workload = createWorkload({ get: 1, put: 1 }, manyKeys, perSecond),
 ) {
-  const system = cassandra({ clockError: ms(0), ...config });
+  const system = cassandra({ writeConsistency: "QUORUM", clockError: ms(0), ...config });
   const { operations, result } = runWithHistory(
     { system, workload, faults, duration: seconds(length) },
     seed,

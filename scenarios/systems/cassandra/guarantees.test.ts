@@ -46,7 +46,10 @@ const lossy = packetLoss({ share: 0.1, ...between(500, 2_000) });
 const earlyWipe = wipe({ machine: "storage-a-1", ...between(100, 110) });
 
 test("a duplicated write meets its consistency level, even if it is executed twice", (t) => {
-  for (const system of [cassandra(), cassandra({ bugs: ["no-duplicate-filter"] })]) {
+  for (const system of [
+    cassandra({ writeConsistency: "QUORUM" }),
+    cassandra({ writeConsistency: "QUORUM", bugs: ["no-duplicate-filter"] }),
+  ]) {
     const result = runExplicit({
       system,
       workload: createWorkload({ get: 1, put: 4 }, {}, 40),
@@ -70,8 +73,12 @@ test("duplicated conditional writes are linearizable only with the duplicate fil
     [1, 2, 3].map(
       (seed) => findCheck(runExplicit({ system, ...run }, seed), "linearizable")?.verdict,
     );
-  t.deepEqual(verdicts(cassandra()), ["holds", "holds", "holds"]);
-  t.true(verdicts(cassandra({ bugs: ["no-duplicate-filter"] })).includes("broken"));
+  t.deepEqual(verdicts(cassandra({ writeConsistency: "QUORUM" })), ["holds", "holds", "holds"]);
+  t.true(
+    verdicts(cassandra({ writeConsistency: "QUORUM", bugs: ["no-duplicate-filter"] })).includes(
+      "broken",
+    ),
+  );
 });
 
 for (const [situation, config, faults] of [
@@ -82,11 +89,14 @@ for (const [situation, config, faults] of [
   test(`stale quorum reads are detected ${situation}`, (t) => {
     const run = { workload: readsAndWrites, faults: [...faults, lossy] };
     const buggy = runExplicit({
-      system: cassandra({ ...config, bugs: ["digests-not-compared"] }),
+      system: cassandra({ writeConsistency: "QUORUM", ...config, bugs: ["digests-not-compared"] }),
       ...run,
     });
     t.like(findCheck(buggy, "cassandra-reads-see-acknowledged"), { verdict: "broken" });
-    const correct = runExplicit({ system: cassandra(config), ...run });
+    const correct = runExplicit({
+      system: cassandra({ writeConsistency: "QUORUM", ...config }),
+      ...run,
+    });
     t.deepEqual(listFailures(correct), []);
     t.true(findCheck(correct, "cassandra-reads-see-acknowledged")!.checked > 100);
   });
@@ -94,7 +104,11 @@ for (const [situation, config, faults] of [
 
 test("a Paxos bug is detected after a wipe", (t) => {
   const workload = createWorkload({ conditionalIncrement: 1 }, { reads: "SERIAL" });
-  const system = cassandra({ clockError: ms(0), bugs: ["half-done-left-alone"] });
+  const system = cassandra({
+    writeConsistency: "QUORUM",
+    clockError: ms(0),
+    bugs: ["half-done-left-alone"],
+  });
   const check = findCheck(
     runExplicit({ system, workload, faults: [earlyWipe, lossy] }),
     "cassandra-lwts-see-earlier-commits",
@@ -107,7 +121,11 @@ test("wiping every disk exempts durability and raises no alarm", (t) => {
   const faults = ["a", "b", "c"].map((zone) =>
     wipe({ machine: `storage-${zone}-1`, ...between(1_900, 2_000) }),
   );
-  const result = runExplicit({ system: cassandra(), workload: readsAndWrites, faults });
+  const result = runExplicit({
+    system: cassandra({ writeConsistency: "QUORUM" }),
+    workload: readsAndWrites,
+    faults,
+  });
   t.deepEqual(listFailures(result), []);
   t.regex(
     result.evidence!.skipped.find(({ name }) => name === "acknowledged-writes-survive")!.reason,
@@ -117,7 +135,7 @@ test("wiping every disk exempts durability and raises no alarm", (t) => {
 
 test("a convergence failure names the machines", (t) => {
   const result = runExplicit({
-    system: cassandra({ hintedHandoff: false, readRepair: "NONE" }),
+    system: cassandra({ writeConsistency: "QUORUM", hintedHandoff: false, readRepair: "NONE" }),
     workload: createWorkload({ put: 1 }),
     faults: [crash({ machine: "storage-b-1", ...between(1_000, 2_000) })],
     client: { retries: false },

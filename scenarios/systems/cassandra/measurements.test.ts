@@ -232,7 +232,7 @@ test.serial("lost hints do not excuse a node that forgets a flushed one", async 
 test.serial("the throttle accepts the units of cassandra.yaml, and KiB without one", (t) => {
   const parse = (text: string) =>
     findSettingValue(
-      cassandra().with({ hinted_handoff_throttle: text }).settings,
+      cassandra({ writeConsistency: "QUORUM" }).with({ hinted_handoff_throttle: text }).settings,
       "hintedHandoffThrottle",
     );
   for (const text of ["2048", "2048KiB", "2MiB", "2 MB/s"]) t.is(parse(text), "2048KiB");

@@ -34,7 +34,12 @@ const survives = "acknowledged-writes-survive";
 
 const loseAllPower = (config: Partial<Config>, expect = [holds(acknowledgedWritesSurvive)]) =>
   runExplicit({
-    system: cassandra({ clockError: ms(0), commitlogSyncPeriod: seconds(1_000), ...config }),
+    system: cassandra({
+      writeConsistency: "QUORUM",
+      clockError: ms(0),
+      commitlogSyncPeriod: seconds(1_000),
+      ...config,
+    }),
     workload: earlyPuts,
     duration: seconds(3),
     faults: powerLoss,
@@ -57,7 +62,11 @@ test("a power loss of all replicas loses acknowledged writes only if they were n
 
 test("a group commit waits for the next sync", (t) => {
   const { operations } = runWithHistory({
-    system: cassandra({ commitlogSync: "group", commitlogSyncGroupWindow: ms(100) }),
+    system: cassandra({
+      writeConsistency: "QUORUM",
+      commitlogSync: "group",
+      commitlogSyncGroupWindow: ms(100),
+    }),
     workload: puts,
   });
   const latencies = operations
@@ -69,7 +78,11 @@ test("a group commit waits for the next sync", (t) => {
 test("lightweight transactions are guaranteed across a power loss only with synced Paxos state", (t) => {
   const run = (commitlogSync: Config["commitlogSync"]) =>
     runExplicit({
-      system: cassandra({ commitlogSync, commitlogSyncPeriod: seconds(1_000) }),
+      system: cassandra({
+        writeConsistency: "QUORUM",
+        commitlogSync,
+        commitlogSyncPeriod: seconds(1_000),
+      }),
       workload: createWorkload({ conditionalIncrement: 1 }, { reads: "SERIAL" }, 20),
       faults: [crash({ machine: "storage-a-1", ...between(1_000, 1_100) })],
     });
@@ -80,7 +93,11 @@ test("lightweight transactions are guaranteed across a power loss only with sync
 
 test("a restart drains the commit log", (t) => {
   const result = runExplicit({
-    system: cassandra({ clockError: ms(0), commitlogSyncPeriod: seconds(1_000) }),
+    system: cassandra({
+      writeConsistency: "QUORUM",
+      clockError: ms(0),
+      commitlogSyncPeriod: seconds(1_000),
+    }),
     workload: earlyPuts,
     duration: seconds(5),
     faults: machines.map((machine) => restart({ machine, from: ms(2_500) })),
@@ -139,15 +156,26 @@ test("an invalid replication setting is rejected with its cause", (t) => {
     [{ replication: "a:3,b:2", zoneMapping: "racks" }, /zoneMapping must be data-centers/],
     [{ replication: "a:3,b:2", joining: "1" }, /at least 2 storage machines/],
   ] as const) {
-    t.throws(() => cassandra().with(texts).deploy({ zones, clients: 2, stored: [] }), { message });
+    t.throws(
+      () =>
+        cassandra({ writeConsistency: "QUORUM" })
+          .with(texts)
+          .deploy({ zones, clients: 2, stored: [] }),
+      { message },
+    );
   }
 });
 
 test("settings accept Cassandra's names and units", (t) => {
   const texts = { gc_grace_seconds: "60", commitlog_sync: "batch", write_request_timeout: "500ms" };
   t.deepEqual(
-    cassandra().with(texts).settings,
-    cassandra({ gcGrace: seconds(60), commitlogSync: "batch", writeTimeout: ms(500) }).settings,
+    cassandra({ writeConsistency: "QUORUM" }).with(texts).settings,
+    cassandra({
+      writeConsistency: "QUORUM",
+      gcGrace: seconds(60),
+      commitlogSync: "batch",
+      writeTimeout: ms(500),
+    }).settings,
   );
 });
 
@@ -155,7 +183,9 @@ test("without faults, QUORUM is linearizable with exact clocks but not with cloc
   const check = (clockError: string) =>
     findCheck(
       runExplicit({
-        system: judgedAsLinearizable(cassandra().with({ clockError }) as SystemUnderTest),
+        system: judgedAsLinearizable(
+          cassandra({ writeConsistency: "QUORUM" }).with({ clockError }) as SystemUnderTest,
+        ),
         workload: createWorkload({ get: 1, put: 1 }, { keys: uniformKeys({ keys: 1 }) }, 60),
         expect: [holds(linearizable)],
       }),

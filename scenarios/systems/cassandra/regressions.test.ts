@@ -63,7 +63,7 @@ const lossy = packetLoss({ share: 0.2, ...between(0, 2_000) });
 
 const runs: Readonly<Record<string, Parameters<typeof runExplicit>[0]>> = {
   "a node that crashes while joining finishes the join": {
-    system: cassandra(joining),
+    system: cassandra({ writeConsistency: "QUORUM", ...joining }),
     topology,
     workload,
     faults: [crash({ machine: "storage-c-2", ...between(600, 650) })],
@@ -74,12 +74,12 @@ const runs: Readonly<Record<string, Parameters<typeof runExplicit>[0]>> = {
     workload,
   },
   "a node that is wiped after quick restarts is marked up again": {
-    system: cassandra(quick),
+    system: cassandra({ writeConsistency: "QUORUM", ...quick }),
     workload,
     faults: [...restarts, wipe({ machine, ...between(1_200, 1_300) })],
   },
   "a counter leader that crashes before flushing loses no acknowledged increment": {
-    system: cassandra(quick),
+    system: cassandra({ writeConsistency: "QUORUM", ...quick }),
     workload: createWorkload({ update: 1 }, {}, 200),
     faults: [slowDisk({ machine, factor: 300, ...between(0, 1_000) }), ...restarts],
   },
@@ -90,7 +90,12 @@ const runs: Readonly<Record<string, Parameters<typeof runExplicit>[0]>> = {
     faults: [slowDisk({ machine, factor: 2_000, ...between(780, 1_200) })],
   },
   "a duplicated search response is not taken for the comparison": {
-    system: cassandra({ ...quick, hintedHandoff: false, readRepair: "NONE" }),
+    system: cassandra({
+      writeConsistency: "QUORUM",
+      ...quick,
+      hintedHandoff: false,
+      readRepair: "NONE",
+    }),
     workload: createQueries("QUORUM"),
     faults: [lossy, duplication({ share: 0.8, ...between(0, 2_000) })],
   },
@@ -130,7 +135,9 @@ test("gossip through a node with a slow disk never reverts a ring change", (t) =
     }),
   };
   const result = runExplicit({
-    system: underTest(cassandra(joining), { invariants: [staysJoined] }),
+    system: underTest(cassandra({ writeConsistency: "QUORUM", ...joining }), {
+      invariants: [staysJoined],
+    }),
     topology,
     workload,
     faults: [slowDisk({ machine, factor: 2_000, ...between(700, 2_000) })],

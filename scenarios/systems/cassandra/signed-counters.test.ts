@@ -44,9 +44,17 @@ test("the counter bounds detect a read that misses an acknowledged decrement", (
     commitlogSync: "batch",
   } as const;
   const name = "cassandra-counter-reads-are-correct";
-  const correct = runExplicit({ system: cassandra(config), workload, faults });
+  const correct = runExplicit({
+    system: cassandra({ writeConsistency: "QUORUM", ...config }),
+    workload,
+    faults,
+  });
   t.like(findCheck(correct, name), { verdict: "holds" });
-  const system = cassandra({ ...config, bugs: ["digests-not-compared"] });
+  const system = cassandra({
+    writeConsistency: "QUORUM",
+    ...config,
+    bugs: ["digests-not-compared"],
+  });
   t.regex(
     findCheck(runExplicit({ system, workload, faults }), name)!.reason,
     /returned 5 .* only 3 to 3/,

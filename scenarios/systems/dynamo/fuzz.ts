@@ -105,8 +105,15 @@ function drawWorkload(random: RandomStream, duration: Duration): Workload {
     ...(oneIn(random, 6) && { table: "carts" }),
   };
   if (oneIn(random, 5))
-    return closedLoop({ ...load, perClient: 1, think: constant(ms(25)), mix: { addToSet: 1 } });
+    return closedLoop({
+      reads: "strong",
+      ...load,
+      perClient: 1,
+      think: constant(ms(25)),
+      mix: { addToSet: 1 },
+    });
   return openLoop({
+    reads: "strong",
     ...load,
     arrivals: poisson({ perSecond: pick(random, [80, 250]) / toSeconds(duration) }),
     mix: {

@@ -52,6 +52,7 @@ export const createTenant = (
     valueBytes: 10_000,
     table: "orders",
     retries: false,
+    reads: "strong",
     ...load,
   }),
 });

@@ -26,6 +26,7 @@ function run({ system, table }: Deployment, overrides: Partial<Scenario>, seed =
     arrivals: poisson({ perSecond: 10 }),
     keys: uniformKeys({ keys: 20 }),
     writes: 1,
+    reads: "strong",
     ...(table && { table }),
   });
   const scenario: Scenario = {

@@ -68,6 +68,7 @@ export function runOnPartitions(
       workload: openLoop({
         arrivals: poisson({ perSecond: 200 }),
         writes: 0.5,
+        reads: "strong",
         keys: uniformKeys({ keys: 100_000 }),
         table: "orders",
         attributes: [{ name: "customer", values: uniformKeys({ keys: 10_000 }) }],

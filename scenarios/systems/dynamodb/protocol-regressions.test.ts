@@ -34,6 +34,7 @@ function findFailures(
     arrivals: poisson({ perSecond: 60 }),
     keys: uniformKeys({ keys: 6 }),
     table: "orders",
+    reads: "strong",
     ...load,
   });
   const system = fleet({

@@ -150,6 +150,7 @@ test("a workload in code must choose reads that can follow a preference", (t) =>
           arrivals: poisson({ perSecond: 20 }),
           writes: 0.5,
           keys: uniformKeys({ keys: 2 }),
+          reads: "strong",
           ...level,
         }),
         duration: seconds(1),

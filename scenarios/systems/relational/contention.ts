@@ -19,6 +19,7 @@ export const drawContentionRun: FuzzGenerator = (random) => {
     : "serializable";
   return {
     system: relational({
+      lockService: "shared",
       engine,
       synchronousStandbys: 0,
       leaderLockTtl: ms(600),

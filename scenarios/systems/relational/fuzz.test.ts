@@ -34,6 +34,8 @@ const quick = {
 
 test("a job that keeps failing does not stop the clock", (t) => {
   const system = relational({
+    synchronousStandbys: 1,
+    lockService: "shared",
     freezeMaxAge: 5,
     transactionIdLimit: 10,
     jobs: [{ every: ms(500), adds: 1 }],
@@ -53,7 +55,7 @@ for (const [engine, isolation, bug, isAllowed] of [
   test(`${engine} at ${isolation} ${isAllowed ? "allows" : "forbids"} ${bug}`, (t) => {
     const transactions = { items: 2, writes: "update", isolation, think: [ms(1), ms(10)] } as const;
     const result = runExplicit({
-      system: relational({ engine, bugs: [bug] }),
+      system: relational({ synchronousStandbys: 1, lockService: "shared", engine, bugs: [bug] }),
       workload: createWorkload({ transaction: 4, update: 1 }, { transactions }),
       duration: ms(1_000),
     });
@@ -66,7 +68,7 @@ for (const [engine, isolation, bug, isAllowed] of [
 test("relational database recovery is required after one wipe, but not after all disks are wiped", (t) => {
   const run = (zones: readonly string[]) =>
     runExplicit({
-      system: relational(quick),
+      system: relational({ synchronousStandbys: 1, lockService: "shared", ...quick }),
       workload,
       faults: zones.map((zone) => wipe({ machine: `storage-${zone}-1`, ...between(500, 700) })),
     });
@@ -77,7 +79,13 @@ test("relational database recovery is required after one wipe, but not after all
 test("a primary that loses unflushed commits in a crash is not too far behind to take the lock", (t) => {
   for (const crashAt of [450, 500, 550, 600]) {
     const result = runExplicit({
-      system: relational({ ...quick, synchronousCommit: "off", maximumLagOnFailover: 100 }),
+      system: relational({
+        synchronousStandbys: 1,
+        lockService: "shared",
+        ...quick,
+        synchronousCommit: "off",
+        maximumLagOnFailover: 100,
+      }),
       workload: createWorkload({ put: 1 }, {}, 100),
       faults: [crash({ machine: "storage-a-1", ...between(crashAt, crashAt + 1) })],
       duration: ms(1_000),
@@ -90,7 +98,7 @@ test("a single server serves even if its lock expires during its promotion", (t)
   // One of these pauses begins between the flush of the vote and that of the first record.
   for (const from of [0.25, 0.5, 0.75, 1, 1.25, 1.5]) {
     const result = runExplicit({
-      system: relational({ ...quick, synchronousStandbys: 0 }),
+      system: relational({ lockService: "shared", ...quick, synchronousStandbys: 0 }),
       topology: createTopology(1),
       workload,
       faults: [pause({ machine: "storage-a-1", ...between(from, 500) })],
@@ -104,7 +112,7 @@ for (const lockService of ["shared", "dedicated"] as const) {
   test(`a power failure before the first flush loses no disk with a ${lockService} lock service`, (t) => {
     const lockMachines = lockService === "shared" ? [] : ["lock-a-1", "lock-b-1", "lock-c-1"];
     const result = runExplicit({
-      system: relational({ ...quick, lockService, replicationMode: "on" }),
+      system: relational({ synchronousStandbys: 1, ...quick, lockService, replicationMode: "on" }),
       workload,
       faults: ["storage-a-1", "storage-b-1", "storage-c-1", ...lockMachines].map((machine) =>
         crash({ machine, ...between(0, 100) }),
@@ -116,7 +124,7 @@ for (const lockService of ["shared", "dedicated"] as const) {
 
 test("one of two servers that loses its disk before the first promotion supports no candidate", (t) => {
   const result = runExplicit({
-    system: relational(quick),
+    system: relational({ synchronousStandbys: 1, lockService: "shared", ...quick }),
     topology: createTopology(1, 1),
     workload,
     faults: [wipe({ machine: "storage-a-1", ...between(0, 100) })],
@@ -129,7 +137,12 @@ test("one of two servers that loses its disk before the first promotion supports
 test("a restart does not restore the initial /sync key to a member that has lost its disk", (t) => {
   // The primary replaces standby b with c. Only lock-a-1 and lock-b-1 store that change.
   const result = runExplicit({
-    system: relational({ ...quick, lockService: "dedicated", replicationMode: "on" }),
+    system: relational({
+      synchronousStandbys: 1,
+      ...quick,
+      lockService: "dedicated",
+      replicationMode: "on",
+    }),
     workload,
     faults: [
       crash({ machine: "storage-b-1", ...between(200, 1_500) }),

@@ -81,6 +81,7 @@ function addPatroni(
   const lock = options.leaderLockTtl!;
   const machines = topology.zones.length < 4 && oneIn(random, 5) ? drawInteger(random, 2, 3) : 1;
   const system = relational({
+    synchronousStandbys: 1,
     ...options,
     ...(options.engine === "postgresql" && standbys > 0 && drawReplicationMode(random, options)),
     crashRecoveryDuration: pick(random, [ms(0), ms(10), (lock + ms(50)) as Duration]),

@@ -95,7 +95,9 @@ test("a shared setting of one engine gets a note if the file lists both", async 
 });
 
 test("settings that Patroni would treat differently get a warning", (t) => {
-  const warn = (texts: Record<string, string>) => relational().with(texts).warnings?.join() ?? "";
+  const warn = (texts: Record<string, string>) =>
+    relational({ synchronousStandbys: 1, lockService: "shared" }).with(texts).warnings?.join() ??
+    "";
   t.regex(warn({ ttl: "20" }), /Patroni requires/);
   t.regex(warn({ synchronous_mode: "false", synchronous_node_count: "2" }), /asynchronous/);
   t.regex(warn({ engine: "mysql", synchronous_mode: "true" }), /semisynchronous/);

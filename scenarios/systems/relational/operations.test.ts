@@ -26,7 +26,7 @@ const listAckTimes = (operations: readonly Operation[]): readonly number[] =>
     .sort((one, other) => one - other);
 
 function run(options: Options, faults: readonly FaultSpec[], length: number) {
-  const system = relational(options);
+  const system = relational({ synchronousStandbys: 1, lockService: "shared", ...options });
   const duration = seconds(length);
   const { result, operations } = runWithHistory({ system, workload: puts, faults, duration });
   const times = listAckTimes(operations);
@@ -77,7 +77,9 @@ test("the default commit level applies to transactions and to the later steps of
   for (const mix of [{ transactWrite: 1 }, { transaction: 1 }, { increment: 1 }]) {
     const countCommits = (level: string): number =>
       runWithHistory({
-        system: relational().with({ synchronous_commit: level }),
+        system: relational({ synchronousStandbys: 1, lockService: "shared" }).with({
+          synchronous_commit: level,
+        }),
         workload: createWorkload(mix, { transactions: { items: 2, writes: transfers } }, 20),
         faults,
       }).operations.filter(
@@ -90,7 +92,7 @@ test("the default commit level applies to transactions and to the later steps of
 });
 
 test("firstLeader selects the first primary's zone", (t) => {
-  const system = relational({ firstPrimary: "b" });
+  const system = relational({ synchronousStandbys: 1, lockService: "shared", firstPrimary: "b" });
   t.is(system.settings.find(({ name }) => name === "firstLeader")?.value, "b");
   const faults = [crash({ machine: "storage-c-1", ...between(1_000, 3_000) })];
   t.true(run({ firstLeader: "c" }, faults, 3).outage > seconds(1.5));
@@ -106,5 +108,8 @@ test("settings accept the names and units of PostgreSQL, MySQL and Patroni", (t)
     leaderLockRenewalInterval: seconds(5),
     semiSyncTimeout: ms(1_500),
   };
-  t.deepEqual(relational().with(texts).settings, relational(options).settings);
+  t.deepEqual(
+    relational({ synchronousStandbys: 1, lockService: "shared" }).with(texts).settings,
+    relational({ synchronousStandbys: 1, lockService: "shared", ...options }).settings,
+  );
 });

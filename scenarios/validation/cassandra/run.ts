@@ -34,7 +34,12 @@ export const nodeName = (number: number): Address => `storage-a-${number}` as Ad
 export function runNodes(trial: Trial): ReadonlyMap<RequestId, TimedResponse> {
   const { changes, steps = () => [], faults = [], observers = [] } = trial;
   const noDelay = constant(us(0));
-  const system = cassandra({ clockError: us(0), nodeCpuTimePerRequest: us(0), ...changes });
+  const system = cassandra({
+    writeConsistency: "QUORUM",
+    clockError: us(0),
+    nodeCpuTimePerRequest: us(0),
+    ...changes,
+  });
   const deployment = system.deploy({ zones: [{ name: "a", machines: trial.nodes }], clients: 1 });
   const placements = deployment.placements.filter(({ role }) => role === node);
   const nodes = placements.map(({ address }) => address);

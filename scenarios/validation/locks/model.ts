@@ -67,6 +67,7 @@ export interface LockCounts {
 /** Runs a single server with an instant disk, so that transactions wait only for locks. */
 function runLocks(config: LocksConfig, { samples, seed }: SampleOptions): LockCounts {
   const system = relational({
+    lockService: "shared",
     engine: "mysql",
     synchronousStandbys: 0,
     nodeCpuTimePerRequest: us(0),

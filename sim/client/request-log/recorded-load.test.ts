@@ -44,7 +44,7 @@ test("every entry is assigned to exactly one client, in log order", (t) => {
 
 test("entries are due at their recorded times divided by the scale", (t) => {
   const due = (scale: number): number[] =>
-    [0, 1, 7].map((entry) => getEntryTime(recorded({ log, scale }), entry));
+    [0, 1, 7].map((entry) => getEntryTime(recorded({ log, reads: "strong", scale }), entry));
   t.deepEqual(due(1), [0, 1_000_000, 4_000_000]);
   t.deepEqual(due(2), [0, 500_000, 2_000_000]);
 });

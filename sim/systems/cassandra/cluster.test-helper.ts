@@ -36,7 +36,7 @@ export function cluster({ nodes = 3, dataCentres = ["x"], racks = 1, ...changes 
   const places = Object.fromEntries(
     names.map((name) => [name, { dataCentre: name[0]!, rack: `${Number(name.slice(1)) % racks}` }]),
   );
-  const config = configure({ clockError: 0 as Duration, ...changes });
+  const config = configure({ writeConsistency: "QUORUM", clockError: 0 as Duration, ...changes });
   const joining = names.slice(names.length - config.joiningNodes);
   const laidOut: Cluster = { places, dataCentres, members: names, joining };
   const setup = { cluster: laidOut, config };

@@ -24,6 +24,7 @@ test("a joining node gets its share of the keys, and their previous owners drop 
     workload: openLoop({
       arrivals: poisson({ perSecond: 50 }),
       writes: 0.5,
+      reads: "strong",
       keys: uniformKeys({ keys: 40 }),
     }),
     faults: [],

@@ -59,6 +59,7 @@ export function runTrial(trial: Trial) {
         keys: uniformKeys({ keys: 4 }),
         table: "orders",
         retries: false,
+        reads: "strong",
         ...(load as Partial<Load>),
       }),
       client,

@@ -25,6 +25,8 @@ const entry = "proxy" as Address;
 /** In "a b c* d*", a is the first primary, and c and d are witnesses. */
 export function cluster(named: string, changes: Partial<Config> = {}) {
   const config = configure({
+    synchronousStandbys: 1,
+    lockService: "shared",
     leaderLockTtl: seconds(5),
     leaderLockRenewalInterval: seconds(1),
     crashRecoveryDuration: ms(0),

@@ -32,6 +32,7 @@ export const recordTableRun = (
         keys: uniformKeys({ keys: 500 }),
         table: "orders",
         retries: false,
+        reads: "strong",
         ...workload,
       }),
       faults: [],

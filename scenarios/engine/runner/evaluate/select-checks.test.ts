@@ -48,6 +48,7 @@ const scenarioWith = (checks: Partial<SystemChecks>, ...expect: Expectation[]): 
   workload: openLoop({
     arrivals: poisson({ perSecond: 30 }),
     writes: 0.5,
+    reads: "strong",
     keys: uniformKeys({ keys: 2 }),
   }),
   faults: [],

@@ -10,6 +10,7 @@ const load = (about: Partial<Load>) =>
     arrivals: poisson({ perSecond: 1 }),
     writes: 1,
     keys: uniformKeys({ keys: 3 }),
+    reads: "strong",
     ...about,
   });
 

@@ -32,7 +32,7 @@ const sources = {
   "a table": () =>
     onTable([{ at: "2s", restart: "index-leader" }, ...duringElection.slice(1)], { indexes }),
   MongoDB: () => onSystem(duringElection, mongodb()),
-  Cassandra: () => onSystem(duringElection, cassandra()),
+  Cassandra: () => onSystem(duringElection, cassandra({ writeConsistency: "QUORUM" })),
   "two successive leaders": () =>
     onSystem([duringElection[0]!, { at: "4s", crash: "leader", for: "500ms" }], dynamodb()),
   "a partition before its first election": () =>

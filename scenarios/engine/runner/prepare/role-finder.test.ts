@@ -176,7 +176,7 @@ const crashKeyLeaders = [
 ];
 
 test("leader:KEY is the key's first replica in a leaderless system", (t) => {
-  const source = withNodes(onSystem(crashKeyLeaders, cassandra()), 3);
+  const source = withNodes(onSystem(crashKeyLeaders, cassandra({ writeConsistency: "QUORUM" })), 3);
   t.true(new Set(listTargets(source)).size > 1);
   t.regex(listSummaries(source)[0]!, /^the first replica of key-0 \(storage-.-\d\) crashed$/);
 });

@@ -49,6 +49,7 @@ function runVariant(changes: Partial<typeof original>): CaseFingerprint {
   const workload = openLoop({
     arrivals: poisson({ perSecond: 100 }),
     writes: 0,
+    reads: "strong",
     keys: uniformKeys({ keys: 2 }),
   });
   const { answer: _, ...base } = leaderCrash;

@@ -30,6 +30,7 @@ const createScenario = (
   workload: openLoop({
     arrivals: poisson({ perSecond: 30 }),
     writes: 0.5,
+    reads: "strong",
     keys: uniformKeys({ keys: 2 }),
   }),
   faults: [],

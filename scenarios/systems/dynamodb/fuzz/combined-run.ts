@@ -79,6 +79,7 @@ export const drawCombinedRun: FuzzGenerator = (random) => {
       name,
       zones: { [`${name}-a`]: 2 },
       workload: openLoop({
+        reads: "strong",
         ...load,
         arrivals: poisson({ perSecond: 70 / clientRegions.length }),
         table: nameIn(name),

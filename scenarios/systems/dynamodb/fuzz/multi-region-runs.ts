@@ -123,6 +123,7 @@ export const drawStrongTableRun: FuzzGenerator = (random) => {
   const workload = openLoop({
     arrivals: poisson({ perSecond: 100 }),
     writes: 0.4,
+    reads: "strong",
     keys: uniformKeys({ keys: 3 }),
     table: table.name,
     retries: false,

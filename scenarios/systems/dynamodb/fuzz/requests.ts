@@ -64,7 +64,7 @@ export function drawRequests(random: RandomStream, options: RequestOptions): Wor
   const requests = times
     .sort((left, right) => left - right)
     .map((at) => ({ at, client: random.below(3), call: pick(random, mix)(context) }));
-  return recorded({ log: writtenLog(requests), retries: !oneIn(random, 3) });
+  return recorded({ log: writtenLog(requests), reads: "strong", retries: !oneIn(random, 3) });
 }
 
 /** In microseconds. */

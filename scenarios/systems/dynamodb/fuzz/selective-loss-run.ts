@@ -47,6 +47,7 @@ export const drawSelectiveLossRun: FuzzGenerator = (random) => {
     workload: openLoop({
       arrivals: poisson({ perSecond: 100 }),
       writes: 0.8,
+      reads: "strong",
       keys: uniformKeys({ keys: 10 }),
       valueBytes: 20,
     }),

@@ -64,6 +64,7 @@ test("one of two concurrent writes from different Regions is rejected, and a Reg
     workload: openLoop({
       arrivals: poisson({ perSecond: 30 }),
       mix: { put: 0.6, get: 0.4 },
+      reads: "strong",
       keys: uniformKeys({ keys: 5 }),
       table: "orders",
     }),

@@ -23,6 +23,7 @@ const customers = (region: keyof typeof regions, mix: Partial<Mix>, keys: number
   workload: openLoop({
     arrivals: poisson({ perSecond: 60 }),
     mix,
+    reads: "strong",
     keys: uniformKeys({ keys }),
     table: `${region}:orders`,
     transactions: { items: 2 },

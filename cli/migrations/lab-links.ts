@@ -11,12 +11,15 @@ import { formatExactDuration } from "../../sim/faults/fault-formatting.ts";
 import { readSchedule } from "../../sim/faults/read-schedule.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
 import { listOldDefaults } from "./old-defaults.ts";
+import { listOldLevels } from "./old-levels.ts";
 import { migrateScenarioText } from "./stored-names.ts";
 
 type Changes = Readonly<Record<string, string>>;
 
 /** A link without a version and a seed was typed, and not written by a page. */
-const hasOldDefaults = ({ v, seed }: LabLink): boolean => v !== "3" && (v ?? seed) !== undefined;
+const hasOldLevels = ({ v, seed }: LabLink): boolean => v !== "4" && (v ?? seed) !== undefined;
+
+const hasOldDefaults = (link: LabLink): boolean => link.v !== "3" && hasOldLevels(link);
 
 /** Up to 0.3.0, links had no `v`, and every run started in the same way. */
 const hasFixedStart = (link: LabLink): boolean =>
@@ -52,10 +55,13 @@ export async function convertLabLink(
     converted = writeControlValues(converted, await parse(converted, changes), changes);
   };
   if (hasFixedStart(link)) await write(fixedStart);
-  if (hasOldDefaults(link)) {
+  const writeOut = async (list: typeof listOldDefaults) => {
     const scenario = await parse(converted, values);
-    await write(listOldDefaults(scenario, { changes: omitEdits(values, scenario) }));
-  }
+    const changes = list(scenario, { changes: omitEdits(values, scenario) });
+    if (Object.keys(changes).length > 0) await write(changes);
+  };
+  if (hasOldDefaults(link)) await writeOut(listOldDefaults);
+  if (hasOldLevels(link)) await writeOut(listOldLevels);
   if (link.faults !== undefined || link.cuts) {
     const scenario = await parse(converted, values);
     converted = replaceFaults(converted, scenario, link);

@@ -4,10 +4,10 @@ import { formatCaseName } from "../../scenarios/engine/runner/prepare/prepare.ts
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import { splitSystemSuffix } from "../catalog/system-suffix.ts";
 import { omitOverridden } from "../options/workload/load-flags.ts";
-import { listOldDefaults, type OldRun } from "./old-defaults.ts";
+import type { Changes, OldRun } from "./old-cases.ts";
+import { listOldDefaults } from "./old-defaults.ts";
+import { listOldLevels, withOldDefaultsOfCode } from "./old-levels.ts";
 import { isWrittenBefore, type Versioned } from "./releases.ts";
-
-type Changes = OldRun["changes"];
 
 type Edits = Pick<DescriptionFlags, "load" | "table"> & { readonly changes: Changes };
 
@@ -18,15 +18,19 @@ interface StoredRun extends Versioned, Omit<OldRun, "system"> {
   readonly case?: string;
 }
 
-/**
- * Loads a stored run's scenario with the defaults of the version that wrote it.
- *
- * @param load a preview prints no notes
- */
+/** A preview prints no notes. */
+type Loader = (
+  options: Edits,
+  isPreview: boolean,
+) => Promise<{ scenario: Scenario; changes: Changes }>;
+
+/** Loads a stored run's scenario with the defaults of the version that wrote it. */
 export async function migrateDefaults<Stored extends StoredRun>(
   stored: Stored,
-  load: (options: Edits, isPreview: boolean) => Promise<{ scenario: Scenario; changes: Changes }>,
+  loadCurrent: Loader,
 ): Promise<{ readonly scenario: Scenario; readonly stored: Stored }> {
+  const { system } = splitSystemSuffix(stored.scenario);
+  const load = isWrittenBefore(stored, "0.11.0") ? withOldLevels(loadCurrent, system) : loadCurrent;
   const isOld = isWrittenBefore(stored, "0.10.0");
   const { table } = stored;
   if (!isOld) {
@@ -37,9 +41,8 @@ export async function migrateDefaults<Stored extends StoredRun>(
     return { scenario, stored: { ...stored, changes } };
   }
   // The flags of such a run changed the scenario after it was read, and won over a path.
-  const plain = await load({ changes: stored.changes }, true);
+  const plain = await loadCurrent({ changes: stored.changes }, true);
   const run = { ...stored, changes: plain.changes };
-  const { system } = splitSystemSuffix(stored.scenario);
   const added = listOldDefaults(plain.scenario, { ...run, system });
   const flags = keepInitialItems(run, plain.scenario);
   const edited = { load: stored.load, table, ...flags };
@@ -56,6 +59,16 @@ export async function migrateDefaults<Stored extends StoredRun>(
     stored: { ...run, changes, ...flags, ...(renamed && { case: formatCaseName(renamed) }) },
   };
 }
+
+const withOldLevels =
+  (load: Loader, system: string | undefined): Loader =>
+  async (edits, isPreview) => {
+    const plain = await load(edits, true);
+    const added = listOldLevels(plain.scenario, { changes: plain.changes, system });
+    const paths = { ...edits.changes, ...omitOverridden(added, edits.load) };
+    const { scenario, changes } = await load({ ...edits, changes: paths }, isPreview);
+    return { scenario: withOldDefaultsOfCode(scenario, system !== undefined), changes };
+  };
 
 /** A table had its initial items also with `--requests put-if-absent`, unless each put inserted. */
 function keepInitialItems({ load }: StoredRun, { cases, workload }: Scenario) {

@@ -1,5 +1,5 @@
 /**
- * Writes out the old defaults in the commands that rerun a sweep of a release up to 0.9.0. A sweep
+ * Writes out the old defaults in the commands that rerun a sweep of a release up to 0.10.0. A sweep
  * does not store its scenarios, so they are read from the working directory.
  */
 
@@ -21,7 +21,7 @@ export async function migrateSweepDefaults<Head extends SweepPlan & Versioned>(
   { scenarios, directory }: Sources,
   head: Head,
 ): Promise<Head> {
-  if (!isWrittenBefore(head, "0.10.0")) return head;
+  if (!isWrittenBefore(head, "0.11.0")) return head;
   const variants = listPlanVariants(head);
   const points = [];
   for (const scenario of head.scenarios)

@@ -161,10 +161,7 @@ function choosePreset(
   }
   const chosen = presets.find((preset) => preset.name === name);
   if (chosen !== undefined)
-    return {
-      source: { from, scale },
-      workload: { ...chosen.workload({ scale }), inheritsReads: true },
-    };
+    return { source: { from, scale }, workload: chosen.workload({ scale }) };
   const names = presets.map((preset) => preset.name);
   throw new UsageError(`unknown workload preset "${name}"${didYouMean(name, names)}`);
 }

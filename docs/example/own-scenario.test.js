@@ -49,6 +49,7 @@ const counters = scenario({
   workload: openLoop({
     arrivals: poisson({ perSecond: 60 }),
     mix: { get: 1, update: 1 },
+    reads: "strong",
     keys: uniformKeys({ keys: 3 }),
   }),
   faults: [pause({ machine: "storage-a", from: seconds(1), until: seconds(4) })],

@@ -29,7 +29,7 @@ export function readLabLink(): ParsedLink | string {
     if (query.getAll(key).length > 1) return `it has ${key} twice`;
   }
   const link = Object.fromEntries(query);
-  const { tab = "lab", time, v: version = "3" } = link;
+  const { tab = "lab", time, v: version = "4" } = link;
   if (tab !== "lab" && tab !== "plan") return `unknown tab "${tab}": expected lab or plan`;
   if (time !== undefined && !/^\d{1,9}(\.\d+)?$/.test(time))
     return `invalid time "${time}": expected a number of seconds`;
@@ -39,7 +39,7 @@ export function readLabLink(): ParsedLink | string {
   if (orphan !== undefined && !query.has("scenario")) return `${orphan} needs a scenario`;
   if (query.has("start") && query.get("start") !== "fixed")
     return `unknown start "${query.get("start")}": expected fixed`;
-  if (!["2", "3"].includes(version)) return `unknown version "${version}": expected 3`;
+  if (!["2", "3", "4"].includes(version)) return `unknown version "${version}": expected 4`;
   return {
     link: scenarioKeys.some((key) => query.has(key)) ? link : undefined,
     time: time === undefined ? undefined : Number(time),
@@ -58,5 +58,5 @@ export function isInAddress(state: LabState): boolean {
 export function writeLabLink(state: LabState, time: string, isEdit = false): boolean {
   const cleared = Object.fromEntries(scenarioKeys.map((key) => [key, undefined]));
   const addsEntry = isEdit && !isInAddress(state);
-  return updateAddress({ ...cleared, ...state, v: 3, time }, { addsEntry });
+  return updateAddress({ ...cleared, ...state, v: 4, time }, { addsEntry });
 }

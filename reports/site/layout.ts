@@ -55,7 +55,7 @@ export const getPlaygroundLink = (
   scenario: string,
   seed: number,
   key: "scenario" | "file" = "scenario",
-): string => `playground.html#${key}=${encodeURIComponent(scenario)}&seed=${seed}&v=3`;
+): string => `playground.html#${key}=${encodeURIComponent(scenario)}&seed=${seed}&v=4`;
 
 export const getPlanLink = (options?: string): string =>
   `playground.html#tab=plan${options === undefined ? "" : `&options=${encodeURIComponent(options)}`}`;

@@ -108,8 +108,17 @@ export function combineColumns(
   { scenario }: SharedSetup,
   columns: readonly ColumnCase[],
 ): Scenario {
-  const { workload, tenants, randomFaults, priorities, answer, lead, faultPeers, ...rest } =
-    scenario;
+  const {
+    workload,
+    tenants,
+    randomFaults,
+    priorities,
+    answer,
+    lead,
+    faultPeers,
+    omitted,
+    ...rest
+  } = scenario;
   const { zones, withinZone, acrossZones } = scenario.topology;
   // The capacity answer is about one of the columns.
   const cases = columns.map((each) => extendCapacityModel(each.case!, { isHeadline: false }));
@@ -153,11 +162,14 @@ export function addUnappliedExpectations(
     ),
     ...listOmitted(scenario.cases, [...sources, ...applied]),
   ];
+  const hasExpectations = ({ name, expect }: ColumnCase) =>
+    scenario.omitted?.find((each) => each.name === name)?.hasExpectations ??
+    expect.some(({ property }) => property !== servesRequests);
   const undecided = columns
-    .filter((it) => it.obstacle && it.expect.some(({ property }) => property !== servesRequests))
+    .filter((each) => each.obstacle && hasExpectations(each))
     .map(({ name, obstacle }) =>
       createUndecided(
-        { name: `${name} meets the expectations`, statement: "Every column can be checked." },
+        { name: `the expectations for ${name}`, statement: "Every column can be checked." },
         `it was not compared, because ${obstacle}`,
       ),
     );

@@ -19,9 +19,8 @@ import { adaptWorkload, type ConsistencyLevel } from "../systems/registry/consis
 import { getComparisonProfile } from "../systems/registry/databases.ts";
 import {
   applyChanges,
-  hasReadSteps,
   supportWorkloadLevels,
-  withLevelSettings,
+  withWriteLevel,
 } from "../systems/registry/level-settings.ts";
 import { findBaseCase, findLeaderZone, listWorkloads } from "./base-case.ts";
 import { type ClientLayout, getClientLayout, mapLayoutWorkloads } from "./client-layout.ts";
@@ -99,8 +98,7 @@ export function setUpColumn(scenario: Scenario, contender: Contender): Column {
   const tableNotes = setup.table === undefined ? [] : [describeTable(setup.table)];
   const nodeNotes = resized === undefined ? [] : [resized.reason];
   const obstacle =
-    contender.obstacle ??
-    workloads.flatMap((each) => explainUnsupported(each, system, level) ?? [])[0];
+    contender.obstacle ?? workloads.flatMap((each) => explainUnsupported(each, system) ?? [])[0];
   return {
     system: system as SystemUnderTest,
     level,
@@ -132,15 +130,18 @@ function withColumnLevel(scenario: Scenario, contender: Contender, ownCase?: Cas
     ownCase?.system ??
     supportWorkloadLevels(withLeaderZone(contender.system, scenario), listWorkloads(scenario));
   // The case of a scenario file already has its write level, and the user's settings on top of it.
-  const { writes: _, ...readLevel } = level;
-  const unapplied = level === ownCase?.column?.level ? readLevel : level;
-  // A demonstration's case may select its read level with a setting, which the column's level replaces.
-  const { readLevelSetting } = getComparisonProfile(system);
-  const hasOwnReadLevel =
-    scenario.isDemonstration &&
-    system.settings.some((each) => hasName(each, readLevelSetting ?? "") && !each.isDefault);
-  const setsReadLevel = hasOwnReadLevel || listWorkloads(scenario).some(hasReadSteps);
-  return withLevelSettings(system, unapplied, setsReadLevel);
+  const writes = level === ownCase?.column?.level ? undefined : level.writes;
+  const leveled = withWriteLevel(system, writes);
+  return scenario.isDemonstration ? replaceReadSetting(leveled, level) : leveled;
+}
+
+/** A demonstration's case may select its read level with a setting, which the column's level replaces. */
+function replaceReadSetting(system: System, { reads = "strong" }: ConsistencyLevel): System {
+  const { readLevelSetting = "" } = getComparisonProfile(system);
+  const isSet = system.settings.some((each) => hasName(each, readLevelSetting) && !each.isDefault);
+  if (!isSet || reads === "strong") return system;
+  const level = reads === "eventual" ? getSettingValues(system).eventualReadLevel! : reads;
+  return system.with({ [readLevelSetting]: level });
 }
 
 function describeTable({ name, isImplicit, regions, capacity }: DeployedTable): string {
@@ -172,15 +173,8 @@ function withLeaderZone(system: System, scenario: Scenario): System {
     : system;
 }
 
-function explainUnsupported(
-  workload: Workload,
-  system: System,
-  { reads = "strong" }: ConsistencyLevel,
-): string | undefined {
+function explainUnsupported(workload: Workload, system: System): string | undefined {
   const { isolation, locksReads } = getSystemDriver(system);
-  const { readLevelSetting } = getComparisonProfile(system);
-  if (reads !== "strong" && readLevelSetting === undefined && hasReadSteps(workload))
-    return `the reads of a read-modify-write cannot use the level ${reads}`;
   const isInteractive = isRecorded(workload)
     ? workload.arrivals.log.calls?.some(({ kind }) => kind === "transaction")
     : workload.mix.transaction;

@@ -7,6 +7,7 @@ import {
   type SystemUnderTest,
   underTest,
 } from "../../properties/contracts/system-checks.ts";
+import type { Workload } from "../../sim/client/workload/workload.ts";
 import type { System } from "../../sim/kernel/system.ts";
 import { getSystemFamily } from "../../sim/parts/settings/system-family.ts";
 import { didYouMean } from "../../sim/parts/text/nearest.ts";
@@ -94,8 +95,8 @@ export async function loadContenders(
     const keepsLevel = level === undefined && contender.ownCase?.column !== undefined;
     if (levels === undefined || keepsLevel) contenders.push(contender);
     else contenders.push(...levels.map((text) => withLevel(contender, listed, text)));
-    if (specs === undefined && levels === undefined && lacksDefaultReads(scenario, listed))
-      contenders.push(withLevel(contender, listed, listed.defaultReads!));
+    const missing = (specs ?? levels) ? undefined : findMissingDefaultReads(scenario, contender);
+    if (missing) contenders.push(withLevel(contender, listed, missing));
     if (level === undefined) contenders.push(...listMissingCases(scenario, contender, contenders));
   }
   return contenders;
@@ -136,8 +137,13 @@ async function selectCases(scenario: Scenario, spec: string, listed: ListedSyste
   );
 }
 
-const lacksDefaultReads = (scenario: Scenario, { defaultReads }: ListedSystem): boolean =>
-  defaultReads !== undefined && listWorkloads(scenario).some(({ reads }) => reads !== defaultReads);
+/** The product's default read level gets a column of its own, if it differs from the scenario's. */
+function findMissingDefaultReads(scenario: Scenario, { system }: Contender): string | undefined {
+  const { defaultReads, reads: levels } = getSystemDriver(system);
+  if (defaultReads === undefined || levels[defaultReads] === levels.strong) return undefined;
+  const differs = ({ reads = defaultReads }: Workload) => reads !== defaultReads;
+  return listWorkloads(scenario).some(differs) ? defaultReads : undefined;
+}
 
 function comparesOwnCases(scenario: Scenario): boolean {
   if (scenario.isDemonstration || scenario.compared !== undefined) return false;

@@ -206,7 +206,12 @@ export interface Scenario {
   /** Set if the scenario was read from YAML or JSON. */
   readonly file?: ScenarioOrigin;
   /** The systems of a scenario file that cannot run its workload. */
-  readonly omitted?: readonly { readonly name: string; readonly reason: string }[];
+  readonly omitted?: readonly {
+    readonly name: string;
+    readonly reason: string;
+    /** The file has expectations for the system, so its verdict cannot be `holds`. */
+    readonly hasExpectations: boolean;
+  }[];
   /**
    * The case that `quorate compare` runs on every database. Its `system` is the DynamoDB entry, and
    * its history checks apply to all databases. Defaults to the first case that is expected to pass.

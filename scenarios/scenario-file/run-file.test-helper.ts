@@ -2,14 +2,17 @@ import { recordHistory } from "../../properties/recorders/history-recorder.ts";
 import { runScenario } from "../engine/run.ts";
 import { prepare } from "../engine/runner/prepare/prepare.ts";
 import { resultOnly, runCase } from "../engine/runner/run-case.ts";
+import type { Scenario } from "../engine/scenario.ts";
 import { parseScenario } from "./scenario-file.ts";
 
 export const runFile = async (text: string, { seed = 1, record = false } = {}) =>
   runScenario(await parseScenario(text), { seed, mode: "fast", record }).recording;
 
 /** Runs each system of a file, and returns its result with the attempts of its workload. */
-export async function runEachSystem(text: string, seed = 1) {
-  const file = await parseScenario(text);
+export const runEachSystem = async (text: string, seed = 1) =>
+  runEachCase(await parseScenario(text), seed);
+
+export function runEachCase(file: Scenario, seed = 1) {
   return prepare(file, { seed, changes: {} }).map(({ name, assembled }, index) => {
     const recorder = recordHistory();
     const options = { ...resultOnly, seed, observers: [recorder.observer] };

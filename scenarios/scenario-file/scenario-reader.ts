@@ -197,9 +197,6 @@ function readCase(opened: OpenedCase, modules: SystemModules): ParsedCase {
   const systems = configureRunnable(all, setup, layoutSettings);
   for (const { file, system } of setup.table.updates ? systems : [])
     modules.dynamodb!.validateUpdates(setup, { ...file.deployment, system });
-  const omitted = all.flatMap(({ heading, obstacle }) =>
-    obstacle === undefined ? [] : [{ name: heading, reason: obstacle }],
-  );
   const runnable = systems.map(({ system }) => system);
   const context = {
     systems: runnable,
@@ -211,6 +208,11 @@ function readCase(opened: OpenedCase, modules: SystemModules): ParsedCase {
   const shared = readExpectations(fields.expect, context);
   const earlierCases = fileCase?.earlierNames;
   const expectations = readExpectations(fileCase?.expect, { ...context, earlierCases }, shared);
+  const omitted = all.flatMap(({ heading: name, obstacle: reason, system, expect }) => {
+    if (reason === undefined) return [];
+    const expected = readExpectations(expect, { ...context, systems: [system] }, expectations);
+    return { name, reason, hasExpectations: expected.length > 0 };
+  });
   const forOthers: FileColumn["forOthers"] = {
     layout: layoutSettings.map(({ entry: _, ...setting }) => setting),
     hasSettings: fields.settings !== undefined,
@@ -334,8 +336,8 @@ const capacityKeys = /[wr]cu$|^(onDemand|updateTable|partitions|start|tableClass
 /** Leaves out the systems that cannot run the workload, unless none would remain. */
 function selectRunnable(all: readonly FileSystem[], { fields, actions, layout }: FileSetup) {
   const runnable = all.filter(({ obstacle }) => obstacle === undefined);
-  const blocked = all.find(({ obstacle, expect }) => obstacle && (runnable.length === 0 || expect));
-  blocked?.entry.fail(`${blocked.heading} cannot run this workload: ${blocked.obstacle}`);
+  const { entry, heading, obstacle } = all[0]!;
+  if (runnable.length === 0) entry.fail(`${heading} cannot run this workload: ${obstacle}`);
   if (runnable.some(({ deployment }) => deployment !== undefined)) return runnable;
   const action = actions.find(({ kind }) => kind !== "drain-node");
   action?.value.fail(`${action.kind} applies only to dynamodb, which systems does not list`, "key");

@@ -1,9 +1,11 @@
 /** Finds the keys that a system does not consume, so that a file never says more than its run does. */
 
 import { isGeneratedSortKey } from "../../sim/client/workload/sort-keys.ts";
+import { withDefaultReads } from "../../sim/client/workload/workload.ts";
 import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
 import { hasName } from "../../sim/parts/settings/setting.ts";
 import { createUndecided } from "../engine/runner/evaluate/required-expectations.ts";
+import { listReadLevels } from "../engine/runner/prepare/read-levels.ts";
 import type { Case } from "../engine/scenario.ts";
 import { attributeFeatures, type TableFeature } from "../systems/registry/database-entry.ts";
 import type { ConfiguredSystem } from "./deployment/configure-system.ts";
@@ -188,8 +190,8 @@ function listWorkloadUses(
     level?.reads === undefined
       ? [
           reads ?? strongReads,
-          mix.get || mix.conditionalIncrement || hasPages || readBack,
-          "the workload has no gets, queries or scans",
+          listReadLevels(withDefaultReads(load.workload, {})).length > 0,
+          "no request reads outside a transaction",
         ]
       : [reads ?? strongReads, false, "the system's own level replaces it", reads !== undefined],
     [writeLevel, deployment ?? level?.writes === undefined, "the system's own level replaces it"],

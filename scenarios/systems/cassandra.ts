@@ -31,13 +31,18 @@ const optionKeys: OptionKeys<CassandraOptions> = {
  */
 export function cassandra(changes: CassandraOptions = {}): SystemUnderTest {
   validateOptions("cassandra", changes, optionKeys);
-  return withChecksAndDriver(createSystem(changes));
+  return withChecksAndDriver(createSystem(changes), Object.keys(changes));
 }
 
 /** Rebuilds the driver whenever the settings change, because the guarantees depend on them. */
-const withChecksAndDriver = (system: System): SystemUnderTest => ({
+const withChecksAndDriver = (
+  system: System,
+  givenSettings: readonly string[],
+): SystemUnderTest => ({
   ...underTest(system, cassandraChecks, cassandraDriver(system.settings)),
-  with: (changes) => withChecksAndDriver(system.with(changes)),
+  givenSettings,
+  with: (changes) =>
+    withChecksAndDriver(system.with(changes), [...givenSettings, ...Object.keys(changes)]),
 });
 
 /**

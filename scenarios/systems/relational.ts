@@ -26,11 +26,16 @@ const optionKeys: OptionKeys<Options> = {
  */
 export function relational(options: Options = {}): SystemUnderTest {
   validateOptions("relational", options, optionKeys);
-  return withChecksAndDriver(createSystem(options));
+  return withChecksAndDriver(createSystem(options), Object.keys(options));
 }
 
 /** Rebuilds the driver whenever the settings change, because the guarantees depend on them. */
-const withChecksAndDriver = (system: System): SystemUnderTest => ({
+const withChecksAndDriver = (
+  system: System,
+  givenSettings: readonly string[],
+): SystemUnderTest => ({
   ...underTest(system, relationalChecks, relationalDriver(system.settings)),
-  with: (changes) => withChecksAndDriver(system.with(changes)),
+  givenSettings,
+  with: (changes) =>
+    withChecksAndDriver(system.with(changes), [...givenSettings, ...Object.keys(changes)]),
 });

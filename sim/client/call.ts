@@ -177,6 +177,21 @@ export type ValuelessPut = Omit<Extract<TransactAction, { kind: "put" }>, "value
 export const isTransactCall = (call: Call): call is TransactCall =>
   call.kind === "transact-write" || call.kind === "transact-get";
 
+/** True if the client reads the item before it sends this write. */
+export const hasReadStep = (call: WriteCall): boolean =>
+  (call.lockingRound !== undefined && call.condition === "unchanged") ||
+  (call.kind === "put" && (call.adds ?? call.change) !== undefined);
+
+/** Sets the level of the reads that a call sends outside a transaction or batch. */
+export function withReadLevel(call: AnyCall, level: Consistency): AnyCall {
+  if (call.kind === "get" && call.move)
+    return { ...call, consistency: level, move: { ...call.move, readConsistency: level } };
+  if (call.kind === "get" || call.kind === "query" || call.kind === "scan")
+    return { ...call, consistency: level };
+  const isWrite = call.kind === "put" || call.kind === "update";
+  return isWrite && hasReadStep(call) ? { ...call, readConsistency: level } : call;
+}
+
 export const isPageCall = (call: Call): call is PageCall =>
   call.kind === "query" || call.kind === "scan";
 

@@ -25,7 +25,7 @@ import type { ConnectionHistory } from "./socket-errors.ts";
 import type { KeyState } from "./workload/keys.ts";
 import type { IndexQueries } from "./workload/page-choice.ts";
 import type { SetRead } from "./workload/word-sets.ts";
-import type { Reads, RecordedWorkload, Workload } from "./workload/workload.ts";
+import type { Reads, RecordedWorkload, Resolved } from "./workload/workload.ts";
 
 export interface RegionRouting {
   /** The Regions that have a replica, in failover order. */
@@ -80,7 +80,7 @@ export interface ClientSetup {
   /** Replaces `entry` for a client that can switch Regions. */
   readonly routing?: ClientRouting;
   readonly driver: Driver;
-  readonly workload: Workload;
+  readonly workload: Resolved;
   readonly readBack?: ReadBackSetup;
   readonly settings: ClientSettings;
   /** Start and end of the workload, measured from the start of the run. */

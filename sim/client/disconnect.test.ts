@@ -14,7 +14,7 @@ import type { Completed } from "./facts.ts";
 import { type ClientSettings, clientSettings } from "./settings.ts";
 import { poisson } from "./workload/arrivals.ts";
 import { uniformKeys } from "./workload/keys.ts";
-import { openLoop } from "./workload/workload.ts";
+import { openLoop, withDefaultReads } from "./workload/workload.ts";
 
 const entry = "entry" as Address;
 const at = 0 as LocalTime;
@@ -38,11 +38,14 @@ function createClient(settings: Partial<ClientSettings> = {}) {
     peers: 1,
     entry,
     driver: plainDriver,
-    workload: openLoop({
-      arrivals: poisson({ perSecond: 1 }),
-      keys: uniformKeys({ keys: 1 }),
-      writes: 1,
-    }),
+    workload: withDefaultReads(
+      openLoop({
+        arrivals: poisson({ perSecond: 1 }),
+        keys: uniformKeys({ keys: 1 }),
+        writes: 1,
+      }),
+      {},
+    ),
     settings: { ...defaults(clientSettings), ...settings },
     loadBegins: seconds(0),
     loadEnds: seconds(10),

@@ -11,6 +11,8 @@ export interface Driver {
   readonly countsUnits?: true;
   /** The named read consistency levels and the guarantee of each. */
   readonly reads: ReadLevels;
+  /** The read level of a workload that states none. Defaults to "strong". */
+  readonly defaultReads?: Consistency;
   /**
    * The named write consistency levels. A write without a level uses the system's default. If
    * omitted, writes cannot specify a level.

@@ -39,10 +39,10 @@ export function toAttemptOutcome(response: Response): AttemptOutcome {
 
 export function createInvokedFact(
   { setup }: ClientState,
-  logicalRequest: Pick<LogicalRequest, "attempt" | "phase" | "first" | "pageOf" | "round">,
+  logicalRequest: Pick<LogicalRequest, "attempt" | "phase" | "first"> & Partial<LogicalRequest>,
   request: Invoked["request"],
 ): Invoked {
-  const { phase, first, pageOf, round } = logicalRequest;
+  const { phase, first, pageOf, round, call, nextWrite } = logicalRequest;
   const attempt = logicalRequest.attempt + (round?.before ?? 0);
   const retryOf = attempt === 0 ? undefined : first;
   const { index: client, tenant } = setup;
@@ -56,6 +56,7 @@ export function createInvokedFact(
   };
   if (tenant !== undefined) fact.tenant = tenant;
   if (pageOf !== undefined) fact.pageOf = pageOf;
+  if (call?.kind === "get" && (nextWrite ?? call.move) !== undefined) fact.startsWrite = true;
   return fact;
 }
 

@@ -33,6 +33,8 @@ export interface Invoked {
   readonly tenant?: string;
   /** For a later page of a query or scan, the ID of the first attempt at the first page. */
   readonly pageOf?: RequestId;
+  /** Set for the read of a read-modify-write. */
+  readonly startsWrite?: true;
 }
 
 /** An interactive transaction as it appears in the history. Its steps are recorded later. */

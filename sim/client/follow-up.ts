@@ -7,7 +7,7 @@
 import type { LocalTime } from "../kernel/time.ts";
 import { toItemKey } from "../parts/requests/item-key.ts";
 import type { Done } from "../parts/requests/operation.ts";
-import { type Call, isPageCall, type WriteCall } from "./call.ts";
+import { type Call, hasReadStep, isPageCall, type WriteCall } from "./call.ts";
 import type { ClientState, LogicalRequest } from "./client-state.ts";
 import type { Driver } from "./driver.ts";
 import { withExpectedValue } from "./optimistic-locking.ts";
@@ -22,11 +22,8 @@ export function planFirstStep(
   driver?: Driver,
 ): Pick<LogicalRequest, "call" | "nextWrite"> {
   if (call.kind !== "put" && call.kind !== "update") return { call };
-  const needsVersion =
-    call.lockingRound !== undefined &&
-    call.condition === "unchanged" &&
-    !driver?.unconditionalWrites?.includes(call.kind);
-  if (needsVersion || (call.kind === "put" && (call.adds ?? call.change) !== undefined)) {
+  const isRejected = call.lockingRound && driver?.unconditionalWrites?.includes(call.kind);
+  if (hasReadStep(call) && !isRejected) {
     const bytes = call.key.length;
     const consistency = call.readConsistency ?? "strong";
     const read: Call = { kind: "get", ...toItemKey(call), consistency, bytes };

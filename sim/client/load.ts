@@ -16,7 +16,7 @@ import {
 } from "./request-log/recorded-load.ts";
 import { withAttributes } from "./workload/attributes.ts";
 import { nextRequest, splitIntoSegments } from "./workload/next-call.ts";
-import { isRecorded, type RecordedWorkload } from "./workload/workload.ts";
+import { isRecorded, type RecordedWorkload, type Resolved } from "./workload/workload.ts";
 
 /** @param isDelayedStart the client has sent nothing yet, so a log starts with its first entry */
 export function startWorkload(
@@ -82,7 +82,7 @@ function resumeRecording(state: ClientState, workload: RecordedWorkload, at: Loc
 /** Sends all entries that are due, and sets a timer for the next one. */
 function onEntry(
   state: ClientState,
-  workload: RecordedWorkload,
+  workload: Resolved<RecordedWorkload>,
   at: LocalTime,
   effects: ClientEffects,
 ): void {

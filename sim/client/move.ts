@@ -1,4 +1,5 @@
 import type { ItemKey } from "../parts/requests/item-key.ts";
+import type { Consistency } from "../parts/requests/operation.ts";
 
 /** The progress of a money transfer that is made with single-item requests. */
 export interface Move {
@@ -12,6 +13,8 @@ export interface Move {
   readonly checked: boolean;
   /** Size of an account item. */
   readonly bytes: number;
+  /** The level of its reads. Defaults to "strong". */
+  readonly readConsistency?: Consistency;
   /** The half of the transfer that is in progress. */
   readonly side: "debit" | "credit";
   /** The transfer's ID. Undefined until its first request has an ID. */

@@ -6,8 +6,8 @@ import { type ItemKey, sortKeyBytes, toItemKey } from "../parts/requests/item-ke
 import type { Attributes } from "../parts/requests/operation.ts";
 import type { Call, InteractiveCall } from "./call.ts";
 import type { ClientEffects, ClientState, ReadBackSetup } from "./client-state.ts";
-import { drawReadConsistency } from "./workload/next-call.ts";
 import type { IndexQueries } from "./workload/page-choice.ts";
+import { drawReadConsistency } from "./workload/read-level.ts";
 
 type WrittenItem = ItemKey & { readonly attributes?: Attributes; readonly sets?: Attributes };
 

@@ -31,7 +31,8 @@ export function parseAccount(value: Value | undefined): {
 
 export function readAccount(move: Move): GetCall {
   const item = move.side === "debit" ? move.from : move.to;
-  return { kind: "get", ...item, consistency: "strong", bytes: item.key.length, move };
+  const { readConsistency: consistency = "strong" } = move;
+  return { kind: "get", ...item, consistency, bytes: item.key.length, move };
 }
 
 /** Returns the call that follows a response, or undefined if the transfer is finished. */

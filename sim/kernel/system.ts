@@ -131,6 +131,8 @@ export interface System {
   deploy(plan: Plan): Deployment;
   /** Every setting with its effective value, in table order, plus any enabled injected bugs. */
   readonly settings: readonly EffectiveSetting[];
+  /** The settings that the caller gave, even if at their defaults. Absent if they are not recorded. */
+  readonly givenSettings?: readonly string[];
   /** Warnings about configuration that the real system would reject. Defaults to none. */
   readonly warnings?: readonly string[];
   /** For each value of a setting that selects the defaults of others, those defaults. */

@@ -105,6 +105,7 @@ const move = v.optional(
     to: looseObjectSchema(item),
     amount: number,
     bytes: count,
+    readConsistency: v.optional(v.string()),
   }),
 );
 

@@ -1,7 +1,7 @@
 /** A plain name means the product's default, which this file copies from the manual. */
 
 import type { RunResult } from "../../../properties/results/run-result.ts";
-import { type FileData, hasRequest } from "./file-data.test-helper.ts";
+import { type FileData, getRequests, hasRequest } from "./file-data.test-helper.ts";
 import type { FileRun } from "./file-run.test-helper.ts";
 
 interface ProductDefault {
@@ -57,9 +57,7 @@ export async function* checkDefaults({
 }: Pick<FileRun, "file" | "out" | "result" | "rerun">): AsyncGenerator<string, void, void> {
   const { workload, client } = file;
   const line = /^ {2}setup {2}.*(\n {9}.*)*/m.exec(printed)?.[0].replace(/\s+/g, " ") ?? "";
-  // A read-modify-write reads strongly unless the system has a read level.
-  const choosesReads =
-    workload.reads || workload.strongReads || hasRequest(file, /read-then-put|unchanged/);
+  const choosesReads = workload.reads || workload.strongReads;
   const systems: unknown[] = [];
   for (const listed of file.systems) {
     const entry = typeof listed === "string" ? { system: listed } : listed;
@@ -79,7 +77,7 @@ export async function* checkDefaults({
     );
     if (product === undefined) continue;
     const stated = new RegExp(`${product.title}\\b[^(]*\\(.*?\\)`).exec(line)?.[0] ?? "";
-    const levels = [hasRequest(file, /^put$/) && writes, hasRequest(file, /^get$/) && reads];
+    const levels = [hasRequest(file, /^put$/) && writes, hasRequest(file, getRequests) && reads];
     for (const level of levels)
       if (level && !stated.includes(product.words ?? level))
         yield `the setup line lacks a level: ${level} in${line}`;

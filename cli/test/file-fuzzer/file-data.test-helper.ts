@@ -57,6 +57,12 @@ export function listRequests({ workload = {} }: FileData): string[] {
 export const hasRequest = (file: FileData, pattern: RegExp): boolean =>
   listRequests(file).some((name) => pattern.test(name));
 
+/** A read-modify-write begins with a get. */
+export const getRequests = /^get$|^read-then|unchanged$|^add-to-set$|^transfer$/;
+
+export const hasReads = (file: FileData): boolean =>
+  hasRequest(file, getRequests) || hasRequest(file, /query|scan/);
+
 const listNames = (names: FileData): string[] =>
   Array.isArray(names) ? names : Object.keys(names);
 

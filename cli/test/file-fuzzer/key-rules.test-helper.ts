@@ -4,8 +4,10 @@ import { requestKinds } from "../../../scenarios/inputs/workload/request-kinds.t
 import type { Draw } from "./draw.test-helper.ts";
 import {
   type FileData,
+  getRequests,
   hasGsi,
   hasOnlySystems,
+  hasReads,
   hasRequest,
   hasSystem,
   isProvisioned,
@@ -222,8 +224,8 @@ function drawRequests(draw: Draw, file: FileData): FileData {
   return Object.fromEntries([...kinds].map((kind) => [kind, draw.integer(1, 3)]));
 }
 
-const hasPlainGets = (file: FileData) =>
-  listRequests(file).join() === "get,put" && listSystems(file).every((it) => !it.includes(":"));
+const followsWorkloadLevel = (file: FileData) =>
+  hasRequest(file, getRequests) && listSystems(file).every((it) => !it.includes(":"));
 
 const workloadRules: Record<string, KeyRule> = {
   workload: { chance: 1 },
@@ -276,11 +278,7 @@ const workloadRules: Record<string, KeyRule> = {
   "workload.limit": { when: (file) => hasRequest(file, /query/) },
   "workload.segments": { when: (file) => hasRequest(file, /scan/), chance: 0.3 },
   "workload.reads": {
-    when: (file, { index }) =>
-      !index &&
-      hasRequest(file, /^get|query|scan/) &&
-      !listSystems(file)[0]!.includes(":") &&
-      !(hasSystem(file, "dynamodb-partition") && hasRequest(file, /read-then-put|unchanged/)),
+    when: (file, { index }) => !index && hasReads(file) && !listSystems(file)[0]!.includes(":"),
     chance: (file) => (isStrongGlobal(file) ? 0.9 : 0.5),
     value: () => "strong",
   },
@@ -288,7 +286,7 @@ const workloadRules: Record<string, KeyRule> = {
   "workload.length": { value: drawDuration },
   "workload.retries": { chance: 0.06, value: () => false },
   "workload.strongReads": {
-    when: (file, { reads, index }) => !reads && !index && hasPlainGets(file),
+    when: (file, { reads, index }) => !reads && !index && followsWorkloadLevel(file),
     chance: 0.06,
     value: oneOf("50%"),
   },

@@ -9,7 +9,7 @@ import type { Draw } from "./draw.test-helper.ts";
 import {
   type FileData,
   hasOnlySystems,
-  hasRequest,
+  hasReads,
   hasSystem,
   listRegions,
   listSystems,
@@ -102,7 +102,7 @@ const machines: readonly FileData[] = [
 
 /** A read preference that no read can follow is an error. */
 const hasEventualReads = (file: FileData): boolean =>
-  hasRequest(file, /^get|query|scan/) &&
+  hasReads(file) &&
   file.workload.reads !== "strong" &&
   !listSystems(file).some((name) => name.endsWith("linearizable"));
 

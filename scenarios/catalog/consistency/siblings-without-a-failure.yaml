@@ -11,14 +11,14 @@ ending: { settle: 5s }
 
 cases:
   - name: one counter per node
-    workload: { requests: add-to-set }
+    workload: { requests: add-to-set, reads: strong }
     expect:
       events: { siblings-read: 1 }
       violated:
         set-additions-survive: concurrent updates through one coordinator overwrite each other
   - name: a unique version per write
     settings: { dottedVersionVectors: on, maxVectorClockEntries: 50 }
-    workload: { requests: add-to-set }
+    workload: { requests: add-to-set, reads: strong }
     expect:
       holds: [set-additions-survive]
       metrics:

@@ -33,7 +33,6 @@ const load = {
  */
 const createWorkload = (times: number) =>
   openLoop({
-    reads: "strong",
     ...load,
     arrivals: poisson({ perSecond: (published.reads + published.writes) * times }),
     writes: 0.25,
@@ -59,19 +58,13 @@ const warmUpEnd = ms(1_100);
 const warmUp: readonly Tenant[] = [
   {
     name: "first",
-    workload: openLoop({
-      reads: "strong",
-      ...load,
-      arrivals: poisson({ perSecond: 2_100 }),
-      writes: 0.95,
-    }),
+    workload: openLoop({ ...load, arrivals: poisson({ perSecond: 2_100 }), writes: 0.95 }),
     zones,
     until: warmUpEnd,
   },
   {
     name: "large",
     workload: openLoop({
-      reads: "strong",
       ...load,
       arrivals: poisson({ perSecond: 1_300 }),
       writes: 0,

@@ -4,7 +4,7 @@ source: developer guide, condition expressions (optimistic locking); Berenson et
 
 systems: [dynamodb-partition]
 topology: { leader: a, warmStart: false, placement: fixed }
-workload: { clients: 12, workers: 1, thinkTime: exponential:50ms, keys: 4, valueBytes: 100, items: 0 }
+workload: { clients: 12, workers: 1, thinkTime: exponential:50ms, keys: 4, reads: strong, valueBytes: 100, items: 0 }
 faults: [{ at: 4s, crash: storage-a, for: 3s }]
 duration: 10s
 expect:

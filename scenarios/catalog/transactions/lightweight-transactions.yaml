@@ -20,7 +20,7 @@ ending: { settle: 10s }
 cases:
   - name: Cassandra, plain writes at QUORUM
     settings: { clockError: 50ms }
-    workload: { requests: read-then-put }
+    workload: { requests: read-then-put, reads: strong }
     expect:
       metrics:
         lostIncrements:
@@ -31,7 +31,7 @@ cases:
         no-lost-updates: a write timestamped by a slow clock loses to an earlier write
   - name: Cassandra, plain writes, exact clocks
     settings: { clockError: 0s }
-    workload: { requests: read-then-put }
+    workload: { requests: read-then-put, reads: strong }
     expect:
       holds: [cassandra-replicas-converge]
       metrics:
@@ -43,6 +43,7 @@ cases:
       events: { write-acknowledged: 800 }
   - name: Cassandra, lightweight transactions
     settings: { clockError: 50ms }
+    workload: { reads: strong }
     expect:
       holds: [no-lost-updates, cassandra-replicas-converge]
       metrics:
@@ -54,6 +55,7 @@ cases:
       events: { paxos-committed: 800 }
   - name: Cassandra, lightweight transactions, v2
     settings: { paxosVariant: v2, clockError: 50ms }
+    workload: { reads: strong }
     expect:
       holds: [no-lost-updates]
       metrics:
@@ -65,7 +67,7 @@ cases:
       events: { paxos-committed: 800 }
   - name: Cassandra, plain and conditional writes
     settings: { clockError: 50ms }
-    workload: { requests: { read-then-put: 1, read-then-conditional-put: 1 } }
+    workload: { requests: { read-then-put: 1, read-then-conditional-put: 1 }, reads: strong }
     expect:
       violated:
         no-lost-updates: an unconditional write overwrites the value that Paxos agreed on
@@ -93,6 +95,7 @@ cases:
         increments-count-once: a retry cannot be distinguished from a new increment
   - name: DynamoDB, conditional writes
     system: dynamodb-partition
+    workload: { reads: strong }
     expect:
       holds: [no-lost-updates]
       metrics:

@@ -40,11 +40,12 @@ cases:
       holds: [transfers-apply-once, strong-reads-linearizable, no-item-is-prepared-forever]
       events: { transaction-committed: 50 }
   - name: conditional writes
+    workload: { reads: strong }
     table: { transactions: true }
     expect: { holds: [transfers-apply-once, strong-reads-linearizable] }
   - name: unconditional writes
     table: { transactions: true }
-    workload: { transactions: { items: 12, accounts: 12, conditions: false } }
+    workload: { reads: strong, transactions: { items: 12, accounts: 12, conditions: false } }
     expect:
       violated:
         total-balance-is-constant: a read-modify-write without a condition overwrites concurrent changes

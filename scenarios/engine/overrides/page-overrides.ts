@@ -1,7 +1,7 @@
 /** Workload overrides for queries and scans. */
 
 import type { IndexQueries } from "../../../sim/client/workload/page-choice.ts";
-import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
+import { type DrawnWorkload, sendsGets } from "../../../sim/client/workload/workload.ts";
 import { suggestNearest } from "../../../sim/parts/text/nearest.ts";
 import { addIndexToFile, OptionError } from "./option-error.ts";
 
@@ -80,8 +80,8 @@ function selectIndex(workload: DrawnWorkload, name: string): IndexQueries {
     );
   }
   const isLocal = index.by === undefined;
-  if (isLocal) return { ...index, reads };
-  rejectStrongGsiReads(name, { mix, reads });
+  if (isLocal) return { ...index, ...(reads && { reads }) };
+  rejectStrongGsiReads(name, workload);
   return index;
 }
 
@@ -89,7 +89,8 @@ function selectIndex(workload: DrawnWorkload, name: string): IndexQueries {
 export function applyReadLevelToIndexes(workload: DrawnWorkload): DrawnWorkload {
   const { queries, scans, mix, reads, readBack } = workload;
   const apply = (index: IndexQueries): IndexQueries => {
-    if (index.by === undefined || index.reads !== undefined) return { ...index, reads };
+    if (index.by === undefined || index.reads !== undefined)
+      return { ...index, ...(reads && { reads }) };
     rejectStrongGsiReads(index.name, workload);
     return index;
   };
@@ -101,12 +102,9 @@ export function applyReadLevelToIndexes(workload: DrawnWorkload): DrawnWorkload 
   };
 }
 
-/** If the workload also has gets, the level applies only to those. */
-function rejectStrongGsiReads(
-  name: string,
-  { mix, reads }: Pick<DrawnWorkload, "mix" | "reads">,
-): void {
-  if (reads !== "strong" || mix.get) return;
+/** If the workload also sends gets, the level applies only to those. */
+function rejectStrongGsiReads(name: string, workload: DrawnWorkload): void {
+  if (workload.reads !== "strong" || sendsGets(workload)) return;
   throw new OptionError(
     ["reads"],
     `${name} is a GSI, which does not support strongly consistent reads`,

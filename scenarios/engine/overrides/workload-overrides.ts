@@ -162,10 +162,7 @@ function overrideWorkload(
     ...base,
     ...(reads === undefined ? {} : { reads }),
     ...(preloadedItems === undefined ? {} : { finds: preloadedItems }),
-    ...overrideQueriesAndScans(
-      { ...base, mix: finalMix, reads: reads ?? workload.reads },
-      overrides,
-    ),
+    ...overrideQueriesAndScans({ ...base, mix: finalMix, ...(reads && { reads }) }, overrides),
     arrivals: divideArrivals(arrivals, (batch ?? 1) / itemsPerArrival),
     ...(batch === undefined ? {} : { batch }),
     mix: finalMix,
@@ -176,10 +173,7 @@ function overrideWorkload(
     ...(requests?.transactions === undefined ? {} : { transactions: requests.transactions }),
     ...(isResized ? computeKeyAndValueSizes(itemBytes ?? computeMaxItemSize(workload), base) : {}),
   };
-  if (reads === undefined) return changed;
-  return applyReadLevelToIndexes(
-    finalMix.conditionalIncrement ? { ...changed, incrementsUseReads: true } : changed,
-  );
+  return reads === undefined ? changed : applyReadLevelToIndexes(changed);
 }
 
 /** Every `put-if-absent` of a preloaded key would fail, so by default each inserts a new key. */

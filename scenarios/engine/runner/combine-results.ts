@@ -9,6 +9,7 @@ import type { Scenario } from "../scenario.ts";
 import { addCaseNotes } from "./evaluate/answer.ts";
 import { guardFaultEffects } from "./evaluate/fault-effects.ts";
 import { chooseLead } from "./evaluate/lead.ts";
+import { guardOmittedSystems } from "./evaluate/omitted-systems.ts";
 import { answerRun } from "./evaluate/run-answer.ts";
 import type { PrepareOptions } from "./prepare/prepare.ts";
 import type { CaseRun } from "./run-case.ts";
@@ -22,6 +23,7 @@ export function buildResult(
 ): RunRecording["result"] {
   const results = runs.map(({ recording }) => recording.result);
   if (scenario.file?.requireFaultEffects !== false) guardFaultEffects(results);
+  guardOmittedSystems(scenario, results[0]!);
   const lead = chooseLead(scenario, results);
   const verdict = worstVerdict(results.map((result) => result.verdict));
   const isListed = workload === undefined && classifySetup(scenario, changes) !== "other";

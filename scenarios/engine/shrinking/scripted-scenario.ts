@@ -31,6 +31,7 @@ export function scriptedScenario(
     draws: _draws,
     generate: _generate,
     priorities: _priorities,
+    omitted: _omitted,
     ...scenarioFields
   } = scenario;
   const {
@@ -94,7 +95,7 @@ function toRecordedWorkload(
   const own = script.operations.filter((operation) => operation.tenant === tenant);
   return {
     arrivals: { kind: "recorded", log: toRequestLog(own, clientIndexes), scale: 1 },
-    reads: originalWorkload.reads,
+    ...(originalWorkload.reads && { reads: originalWorkload.reads }),
     ...(originalWorkload.table === undefined ? {} : { table: originalWorkload.table }),
     retries: originalWorkload.retries,
     ...(script.omitsUnusedItems && { initialKeys: new Set(script.operations.flatMap(listKeys)) }),

@@ -82,6 +82,7 @@ export const checkKeys: OptionKeys<SystemChecks> = {
 export const driverKeys: OptionKeys<Driver> = {
   countsUnits: true,
   reads: true,
+  defaultReads: true,
   writes: true,
   isolation: true,
   locksReads: true,

@@ -31,7 +31,7 @@ test("items with different sort keys stay different items", (t) => {
     "2,get,a,y,100",
     "3,put,a,y,",
   ]);
-  const workload = recorded({ log, reads: "strong" });
+  const workload = { ...recorded({ log }), reads: "strong" };
   t.deepEqual(log.bytes, [9_000, 100, 100]);
   t.like(listPreloadedItems(workload), [
     { sort: "x", bytes: 9_000 },

@@ -115,7 +115,7 @@ function withoutSegments(workload: DrawnWorkload): DrawnWorkload {
 /** Unlike a GSI, these indexes can be read at any level. */
 const withIndexReads = (workload: DrawnWorkload): DrawnWorkload => {
   const { queries, reads } = workload;
-  if (queries?.index === undefined) return workload;
+  if (queries?.index === undefined || reads === undefined) return workload;
   return { ...workload, queries: { ...queries, index: { ...queries.index, reads } } };
 };
 

@@ -34,7 +34,7 @@ export const workloadOptions = {
     expected: `one or more of ${requestKinds.join(", ")}, each with an optional weight, as in get=7,put=3; at least one weight must be above 0`,
     summary: "the request mix, such as get=7,put=3, query, put-if-absent or transact-put",
     details:
-      "Other types are `scan` and `delete`; `add-one` (an atomic counter); `put-if-unchanged` and `add-one-if-unchanged` (optimistic locking: a strong read and a conditional write, tried up to three times); `read-then-put` (an unconditional read-modify-write of a counter); and `transact-get` and `transact-add-one`. A transaction has two items, one of which is among the workload's keys.",
+      "Other types are `scan` and `delete`; `add-one` (an atomic counter); `put-if-unchanged` and `add-one-if-unchanged` (optimistic locking: a read and a conditional write, tried up to three times); `read-then-put` (an unconditional read-modify-write of a counter); and `transact-get` and `transact-add-one`. A transaction has two items, one of which is among the workload's keys.",
     default: "Gets and puts",
     parts: "mapping",
   },
@@ -193,6 +193,7 @@ export const workloadOptions = {
     value: "consistency",
     ...choiceOption("strong", "eventual"),
     summary: "the read consistency: strong or eventual",
+    details: "It also applies to the read of a read-modify-write.",
     default: "`eventual`",
   },
   clients: {

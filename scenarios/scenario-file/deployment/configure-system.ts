@@ -65,14 +65,14 @@ function applyAssignments(
   assignments: readonly Assignment[],
   { zones: sharedZones, topology }: SystemContext,
 ): ConfiguredSystem {
-  const { deployment, workload } = file;
+  const { deployment } = file;
   const zones = deployment?.topology.zones ?? sharedZones;
   const forClient = assignments.filter(({ name }) => name.startsWith(clientPrefix));
   const forServers = assignments.filter((each) => !forClient.includes(each));
   const configure = (chosen: readonly Assignment[]) =>
     file.system.with(toTexts(chosen)) as SystemUnderTest;
   const configured = attempt(file, forServers, file.entry, configure);
-  const { system, level } = applyLevel(file, configured, workload);
+  const { system, level } = applyLevel(file, configured);
   const [before, after] = [getSettingValues(configured), getSettingValues(system)];
   for (const { entry, name, setting } of forServers) {
     if (before[setting] === after[setting]) continue;

@@ -4,7 +4,6 @@ import {
   getSystemDriver,
   type SystemUnderTest,
 } from "../../../properties/contracts/system-checks.ts";
-import type { Workload } from "../../../sim/client/workload/workload.ts";
 import {
   type ConsistencyLevel,
   findIgnoringCase,
@@ -12,15 +11,13 @@ import {
   parseConsistencyLevel,
   suggestLevel,
 } from "../../systems/registry/consistency-level.ts";
-import { getComparisonProfile } from "../../systems/registry/databases.ts";
-import { hasReadSteps, withLevelSettings } from "../../systems/registry/level-settings.ts";
+import { withWriteLevel } from "../../systems/registry/level-settings.ts";
 import type { Entry } from "../entry.ts";
 import type { FileSystem } from "./systems.ts";
 
 export function applyLevel(
   { name, listed, level: written }: FileSystem,
   system: SystemUnderTest,
-  workload: Workload,
 ): { readonly system: SystemUnderTest; readonly level?: ConsistencyLevel } {
   if (written === undefined) return { system };
   const { entry, text, parts } = written;
@@ -49,10 +46,6 @@ export function applyLevel(
     const known = listConsistencyLevels(driver, listed);
     return entry.reject(`${name} has no consistency level "${level}"${suggestLevel(level, known)}`);
   }
-  const hasSteps = hasReadSteps(workload);
-  const { reads = "strong" } = level;
-  if (hasSteps && reads !== "strong" && !getComparisonProfile(system).readLevelSetting)
-    entry.fail(`${name} cannot use the level ${reads} for the read of a read-modify-write`);
-  const adjusted = entry.attempt(() => withLevelSettings(system, level, hasSteps));
+  const adjusted = entry.attempt(() => withWriteLevel(system, level.writes));
   return { system: adjusted as SystemUnderTest, level };
 }

@@ -1,8 +1,8 @@
 /** Parses consistency levels, and rewrites requests so that they use a given level. */
 
-import type { AnyCall } from "../../../sim/client/call.ts";
+import { type AnyCall, withReadLevel } from "../../../sim/client/call.ts";
 import type { Driver } from "../../../sim/client/driver.ts";
-import { isRecorded, type Workload } from "../../../sim/client/workload/workload.ts";
+import { isRecorded, type Reads, type Workload } from "../../../sim/client/workload/workload.ts";
 import { findNearestName } from "../../../sim/parts/text/nearest.ts";
 import type { ListedSystem } from "./database-entry.ts";
 
@@ -71,21 +71,6 @@ export function suggestLevel(input: string, known: readonly string[]): string {
 export const findIgnoringCase = (names: object, input: string): string | undefined =>
   Object.keys(names).find((name) => name.toLowerCase() === input.toLowerCase());
 
-function applyLevel(call: AnyCall, { reads, writes }: ConsistencyLevel): AnyCall {
-  switch (call.kind) {
-    case "get":
-    case "query":
-    case "scan":
-      return reads === undefined ? call : { ...call, consistency: reads };
-    case "put":
-    case "update":
-    case "delete":
-      return writes === undefined ? call : { ...call, consistency: writes };
-    default:
-      return call;
-  }
-}
-
 /**
  * Rewrites a workload for a system. Its requests get the given level. A level of another database
  * becomes a strong read, the default write level or the default isolation level.
@@ -95,23 +80,26 @@ export function adaptWorkload(
   level: ConsistencyLevel,
   driver: Driver,
 ): Workload {
-  const adaptReads = <Reads>(reads: Reads): Reads | string =>
-    level.reads ?? (typeof reads !== "string" || reads in driver.reads ? reads : "strong");
+  const adaptReads = (given: Reads | undefined) => {
+    const isForeign = typeof given === "string" && !(given in driver.reads);
+    const reads = level.reads ?? (isForeign ? "strong" : given);
+    return reads && { reads };
+  };
   if (isRecorded(workload)) {
     const { log } = workload.arrivals;
     const calls = log.calls?.map((call) => adaptCall(call, level, driver));
     const arrivals = { ...workload.arrivals, log: calls === undefined ? log : { ...log, calls } };
-    return { ...workload, arrivals, reads: adaptReads(workload.reads) };
+    return { ...workload, arrivals, ...adaptReads(workload.reads) };
   }
   const { writeConsistency, transactions, queries, ...rest } = workload;
   const writes = level.writes ?? keepSupported(writeConsistency, driver.writes);
   const { isolation: requested, ...transactionShape } = transactions ?? { items: 1 };
   const isolation = keepSupported(requested, driver.isolation);
   const index = queries?.index;
-  const indexReads = index?.reads === undefined ? {} : { reads: adaptReads(index.reads) };
+  const indexReads = index?.reads && adaptReads(index.reads);
   return {
     ...rest,
-    reads: adaptReads(workload.reads),
+    ...adaptReads(workload.reads),
     ...(writes === undefined ? {} : { writeConsistency: writes }),
     ...(queries && {
       queries: { ...queries, ...(index && { index: { ...index, ...indexReads } }) },
@@ -127,19 +115,20 @@ const keepSupported = (name: string | undefined, levels: object = {}): string | 
 
 /** Like `adaptWorkload`, for one request. */
 export function adaptCall(call: AnyCall, level: ConsistencyLevel, driver: Driver): AnyCall {
+  const adaptRead = (given: string | undefined) =>
+    level.reads ?? keepSupported(given, driver.reads) ?? "strong";
   switch (call.kind) {
     case "get":
     case "query":
     case "scan":
-      return applyLevel(call, {
-        reads: level.reads ?? keepSupported(call.consistency, driver.reads) ?? "strong",
-      });
+      return withReadLevel(call, adaptRead(call.consistency));
     case "put":
     case "update":
     case "delete": {
       const { consistency, ...rest } = call;
       const writes = level.writes ?? keepSupported(consistency, driver.writes);
-      return writes === undefined ? rest : { ...rest, consistency: writes };
+      const write = writes === undefined ? rest : { ...rest, consistency: writes };
+      return withReadLevel(write, adaptRead(call.readConsistency));
     }
     case "transaction": {
       const { isolation, ...rest } = call;

@@ -28,16 +28,12 @@ export interface ListedSystem {
    * NAME:LEVEL`. Defaults to the scenario's.
    */
   readonly levels?: readonly string[];
-  /** The product's default read level. It gets a column of its own if the user lists no systems. */
-  readonly defaultReads?: string;
   /** Consistency levels for the PACELC table. Defaults to `levels`. */
   readonly allLevels?: readonly string[];
   /** Levels that are system-wide settings and cannot be chosen per request. */
   readonly settings?: Readonly<Record<string, Readonly<Record<string, string>>>>;
   /** Other names for the system, each with the settings that it selects. */
   readonly aliases?: Readonly<Record<string, Readonly<Record<string, string>>>>;
-  /** The product's defaults, which every name starts with. Users may replace them. */
-  readonly defaults?: Readonly<Record<string, string>>;
   /** The table and workload features that the model does not support. */
   readonly unsupported?: readonly TableFeature[];
   /** An increment cannot set other attributes, such as an index key. */
@@ -77,7 +73,7 @@ export interface ComparisonProfile {
   readonly writeLevelSetting?: string;
   /** Returns the other settings that a write level requires, such as a synchronous standby. */
   supportWriteLevel?(level: string, settings: SettingValues): SettingValues;
-  /** The setting that maps a "strong" read, such as that of a read-modify-write, to a level. */
+  /** The setting that maps a "strong" read, such as a final read, to a level. */
   readonly readLevelSetting?: string;
   /** The setting that distinguishes the products that the system models. */
   readonly productSetting?: string;

@@ -25,7 +25,6 @@ const databases = [
   {
     name: "dynamodb",
     titles: { dynamodb: "DynamoDB", [singlePartitionName]: "DynamoDB, one group" },
-    defaultReads: "eventual",
     allLevels: ["strong", "eventual"],
     aliases: { [singlePartitionName]: {} },
     // These apply to the single replication group. `deployTable` builds the whole service.
@@ -81,7 +80,6 @@ const databases = [
   {
     name: "cassandra",
     titles: { cassandra: "Cassandra" },
-    defaults: { writeConsistency: "LOCAL_ONE" },
     hasUnindexedCounters: true,
     isLeaderless: true,
     levels: ["ONE", "QUORUM"],
@@ -137,7 +135,6 @@ const databases = [
       mysql: { engine: "mysql" },
     },
     unsupported: [attributeFeatures],
-    defaults: { lockService: "dedicated", synchronousStandbys: "0" },
     events: `promoted rewound promotion-rejected-for-lag=lags-too-far-behind
       commit-wait-canceled semi-sync-disabled=semi-sync-off deadlock lock-wait=lock-waited-for
       lock-timeout=lock-time-out serialization-failure=not-serializable vacuum-started=vacuum-begins
@@ -192,10 +189,10 @@ export const systemNames: readonly string[] = listedSystems.flatMap(({ name, ali
   ...Object.keys(aliases),
 ]);
 
-/** Gives a system the settings that its name or alias stands for. */
+/** Gives a system the settings that its alias stands for. */
 export function applyName(listed: ListedSystem, name: string, system: SystemUnderTest) {
-  const settings = { ...listed.defaults, ...listed.aliases?.[name] };
-  return Object.keys(settings).length === 0 ? system : (system.with(settings) as SystemUnderTest);
+  const settings = listed.aliases?.[name];
+  return settings === undefined ? system : (system.with(settings) as SystemUnderTest);
 }
 
 /** Finds a system by its name or an alias. `load` applies the settings of that name. */

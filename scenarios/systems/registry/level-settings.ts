@@ -3,29 +3,18 @@
 import { getSettingValues, getSystemDriver } from "../../../properties/contracts/system-checks.ts";
 import { isRecorded, type Workload } from "../../../sim/client/workload/workload.ts";
 import type { System } from "../../../sim/kernel/system.ts";
-import type { ConsistencyLevel } from "./consistency-level.ts";
 import { getComparisonProfile } from "./databases.ts";
 
 export const applyChanges = (system: System, changes: Readonly<Record<string, string>>): System =>
   Object.keys(changes).length === 0 ? system : system.with(changes);
 
-/**
- * Makes the level the system's default. Final reads also use the default read level, so it is
- * changed only if the workload needs it.
- */
-export function withLevelSettings(
-  system: System,
-  { reads, writes }: ConsistencyLevel,
-  setsReadLevel: boolean,
-): System {
-  const { writeLevelSetting, supportWriteLevel, readLevelSetting } = getComparisonProfile(system);
-  const isNamedLevel = reads !== undefined && reads !== "strong";
-  const settings = getSettingValues(system);
-  const readLevel = (reads === "eventual" ? settings.eventualReadLevel : reads) ?? "";
+/** Makes the write level the system's default, which transactions and transfers use. */
+export function withWriteLevel(system: System, writes: string | undefined): System {
+  if (writes === undefined) return system;
+  const { writeLevelSetting, supportWriteLevel } = getComparisonProfile(system);
   return applyChanges(system, {
-    ...(writes && writeLevelSetting && { [writeLevelSetting]: writes }),
-    ...(writes && supportWriteLevel?.(writes, settings)),
-    ...(setsReadLevel && isNamedLevel && readLevelSetting && { [readLevelSetting]: readLevel }),
+    ...(writeLevelSetting && { [writeLevelSetting]: writes }),
+    ...supportWriteLevel?.(writes, getSettingValues(system)),
   });
 }
 
@@ -40,15 +29,4 @@ export function supportWorkloadLevels(system: System, workloads: readonly Worklo
       supportWriteLevel?.(each.writeConsistency, getSettingValues(system)),
   );
   return applyChanges(system, Object.assign({}, ...changes));
-}
-
-/** True if a request includes a read that the client sends as "strong", such as a transfer. */
-export function hasReadSteps(workload: Workload): boolean {
-  if (isRecorded(workload)) {
-    return (workload.arrivals.log.calls ?? []).some((call) =>
-      ["move", "adds", "change"].some((field) => field in call),
-    );
-  }
-  const { increment, conditionalIncrement, addToSet, move } = workload.mix;
-  return Boolean(increment || conditionalIncrement || addToSet || move);
 }

@@ -124,13 +124,14 @@ export function computePreviousPeak({ arrivals: { log }, reads }: RecordedWorklo
   const peak: Units = { read: 0, write: 0 };
   let current: Units = { read: 0, write: 0 };
   let minute = 0;
+  const isStrong = reads !== undefined && reads !== "eventual";
   log.operations.forEach((operation, entry) => {
     const entryMinute = Math.floor((log.times[entry] ?? 0) / 60e6);
     if (entryMinute !== minute) current = { read: 0, write: 0 };
     minute = entryMinute;
     const bytes = log.bytes[entry] ?? 0;
     if (operation === "get") {
-      const consistency = log.consistencies?.[entry] ?? (reads === "eventual" ? reads : "strong");
+      const consistency = log.consistencies?.[entry] ?? (isStrong ? "strong" : "eventual");
       current.read += readUnits(bytes, consistency) / windowSeconds;
     } else current.write += writeUnits(0, bytes) / windowSeconds;
     peak.read = Math.max(peak.read, current.read);

@@ -50,7 +50,7 @@ test("entries are due at their recorded times divided by the scale", (t) => {
 });
 
 test("each recorded operation is converted to the matching request", (t) => {
-  const workload = recorded({ log, reads: "eventual" });
+  const workload = { ...recorded({ log }), reads: "eventual" };
   const calls = log.times.map((_, entry) => entryToCall(workload, entry, never));
   const conditional = { kind: "put", key: "a", bytes: 1 } as const;
   t.deepEqual(calls, [

@@ -8,8 +8,8 @@ import { storedList } from "../../parts/collections/stored-list.ts";
 import { toItemKey } from "../../parts/requests/item-key.ts";
 import { counted } from "../../parts/text/counted.ts";
 import type { AnyCall } from "../call.ts";
-import { drawReadConsistency } from "../workload/next-call.ts";
-import type { RecordedWorkload } from "../workload/workload.ts";
+import { drawReadConsistency } from "../workload/read-level.ts";
+import type { RecordedWorkload, Resolved } from "../workload/workload.ts";
 import type { RecordedLog } from "./recorded-log.ts";
 
 type EntryAssignment = readonly (readonly number[])[];
@@ -86,7 +86,11 @@ export const getEntryTime = ({ arrivals }: RecordedWorkload, entry: number): Loc
  * Converts an entry to a call. It uses randomness only if the workload makes a fraction of its
  * reads strongly consistent.
  */
-export function entryToCall(workload: RecordedWorkload, entry: number, u32: () => number): AnyCall {
+export function entryToCall(
+  workload: Resolved<RecordedWorkload>,
+  entry: number,
+  u32: () => number,
+): AnyCall {
   const { log } = workload.arrivals;
   const explicitCall = log.calls?.[entry];
   if (explicitCall !== undefined) return explicitCall;

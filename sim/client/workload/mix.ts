@@ -15,8 +15,8 @@ export interface Mix {
   /** A counter update with the same compare-and-set condition. */
   readonly conditionalUpdate: number;
   /**
-   * An unsafe read-modify-write, as in many applications: a strongly consistent read, then an
-   * unconditional put of the value plus one.
+   * An unsafe read-modify-write, as in many applications: a read, then an unconditional
+   * put of the value plus one.
    */
   readonly increment?: number;
   /**

@@ -1,12 +1,7 @@
 import { assertNever } from "../../kernel/assert.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import { type ItemKey, itemName, sortKeyBytes, toItemKey } from "../../parts/requests/item-key.ts";
-import type {
-  Attributes,
-  Consistency,
-  ResultSelection,
-  SortKey,
-} from "../../parts/requests/operation.ts";
+import type { Attributes, ResultSelection, SortKey } from "../../parts/requests/operation.ts";
 import type { AnyCall, BatchCall, Call, GetCall, InteractiveCall, WriteCall } from "../call.ts";
 import { drawValue, withAttributes } from "./attributes.ts";
 import { chooseItem, type ItemChoice } from "./choose-item.ts";
@@ -18,8 +13,9 @@ import {
   type Paging,
   type Queries,
 } from "./page-choice.ts";
+import { drawReadConsistency } from "./read-level.ts";
 import { nextTransaction } from "./transactions.ts";
-import type { DrawnWorkload, Reads } from "./workload.ts";
+import type { DrawnWorkload, Resolved } from "./workload.ts";
 
 /**
  * Generates a client's next request. It depends only on the workload, the client's key state
@@ -27,7 +23,7 @@ import type { DrawnWorkload, Reads } from "./workload.ts";
  * integers in [0, 2^32).
  */
 export function nextRequest(
-  workload: DrawnWorkload,
+  workload: Resolved<DrawnWorkload>,
   keys: KeyState,
   u32: () => number,
   at: LocalTime,
@@ -66,7 +62,7 @@ function drawBatch(size: number, draw: () => GetCall | WriteCall): BatchCall {
 }
 
 function drawSingleCall(
-  workload: DrawnWorkload,
+  workload: Resolved<DrawnWorkload>,
   keys: KeyState,
   kind: MixKind,
   u32: () => number,
@@ -107,7 +103,7 @@ const isSingleWrite = (call: Call): call is WriteCall =>
 /** Adds attribute conditions to a write, and attribute assignments to an update. */
 function addAttributeClauses(
   call: WriteCall,
-  { requires, sets, returnsOld, attributes = [] }: DrawnWorkload,
+  { requires, sets, returnsOld, attributes = [] }: Resolved<DrawnWorkload>,
   u32: () => number,
   at: LocalTime,
 ): WriteCall {
@@ -148,7 +144,7 @@ function compileMix(mix: Mix): CompiledMix {
 }
 
 function buildItemCall(
-  workload: DrawnWorkload,
+  workload: Resolved<DrawnWorkload>,
   kind: Exclude<
     MixKind,
     "query" | "scan" | "transactWrite" | "transactGet" | "move" | "transaction"
@@ -174,26 +170,22 @@ function buildItemCall(
     case "putIfAbsent":
       return { kind: "put", ...item, condition: { kind: "absent" }, bytes, ...idFrom };
     case "conditionalPut":
-      return { kind: "put", ...item, ...getCompareAndSet(workload), bytes };
+      return { kind: "put", ...item, ...drawCompareAndSet(workload, u32), bytes };
     case "increment":
-      return { kind: "put", ...item, condition: undefined, adds: 1, bytes };
     case "conditionalIncrement":
+    case "addToSet":
       return {
         kind: "put",
         ...item,
-        condition: "unchanged",
-        adds: 1,
+        condition: kind === "conditionalIncrement" ? "unchanged" : undefined,
+        ...(kind === "addToSet" ? { change: { kind: "add" } } : { adds: 1 }),
         bytes,
-        ...(workload.incrementsUseReads && {
-          readConsistency: drawReadConsistency(workload.reads, u32),
-        }),
+        readConsistency: drawReadConsistency(workload.reads, u32),
       };
-    case "addToSet":
-      return { kind: "put", ...item, condition: undefined, change: { kind: "add" }, bytes };
     case "update":
       return { kind, ...item, condition: undefined, add: 1, bytes };
     case "conditionalUpdate":
-      return { kind: "update", ...item, ...getCompareAndSet(workload), add: 1, bytes };
+      return { kind: "update", ...item, ...drawCompareAndSet(workload, u32), add: 1, bytes };
     case "delete":
       return { kind, ...item, condition: undefined, bytes: keyBytes };
     default:
@@ -201,11 +193,17 @@ function buildItemCall(
   }
 }
 
-const getCompareAndSet = ({ optimisticLocking }: DrawnWorkload) =>
-  ({ condition: "unchanged", ...(optimisticLocking && { lockingRound: 1 }) }) as const;
+const drawCompareAndSet = (
+  { optimisticLocking, reads }: Resolved<DrawnWorkload>,
+  u32: () => number,
+) =>
+  ({
+    condition: "unchanged",
+    ...(optimisticLocking && { lockingRound: 1, readConsistency: drawReadConsistency(reads, u32) }),
+  }) as const;
 
 function buildQuery(
-  workload: DrawnWorkload,
+  workload: Resolved<DrawnWorkload>,
   { item }: ItemChoice,
   u32: () => number,
   at: LocalTime,
@@ -232,7 +230,7 @@ function buildQuery(
  */
 function buildIndexQuery(
   queries: Queries & { readonly index: IndexQueries },
-  workload: DrawnWorkload,
+  workload: Resolved<DrawnWorkload>,
   { key: tableKey, sort, table }: ItemKey,
   u32: () => number,
   at: LocalTime,
@@ -265,7 +263,7 @@ function buildIndexQuery(
   };
 }
 
-function buildScan(workload: DrawnWorkload, u32: () => number, at: LocalTime): Call {
+function buildScan(workload: Resolved<DrawnWorkload>, u32: () => number, at: LocalTime): Call {
   const { scans = {}, reads, table } = workload;
   const { limit, follow = true, index } = scans;
   return {
@@ -291,7 +289,7 @@ function buildScan(workload: DrawnWorkload, u32: () => number, at: LocalTime): C
  */
 function drawResultSelection(
   { filterBy, projection }: Paging,
-  { attributes = [] }: DrawnWorkload,
+  { attributes = [] }: Resolved<DrawnWorkload>,
   u32: () => number,
   at: LocalTime,
 ): ResultSelection {
@@ -309,9 +307,4 @@ export function splitIntoSegments(call: AnyCall, { scans }: DrawnWorkload): read
   const of = scans?.segments ?? 1;
   if (call.kind !== "scan" || of === 1) return [call];
   return Array.from({ length: of }, (_, index) => ({ ...call, segment: { index, of } }));
-}
-
-export function drawReadConsistency(reads: Reads, u32: () => number): Consistency {
-  if (typeof reads === "string") return reads;
-  return drawChance(reads.strong, u32) ? "strong" : "eventual";
 }

@@ -16,7 +16,7 @@ export interface PresetOptions {
    * whose data gives no key count.
    */
   readonly keys?: number;
-  /** Default "strong". */
+  /** Defaults to the system's default. */
   readonly reads?: Reads;
 }
 

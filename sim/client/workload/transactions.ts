@@ -13,14 +13,15 @@ import { attributeBytes, drawAttributes, withIndexKeys } from "./attributes.ts";
 import { chooseItem } from "./choose-item.ts";
 import { drawBelow, type KeyState, listKnownKeys } from "./keys.ts";
 import { computeCounterFraction } from "./mix.ts";
+import { drawReadConsistency } from "./read-level.ts";
 import type { TransactionChoice, TransferOptions } from "./transaction-choice.ts";
-import type { DrawnWorkload } from "./workload.ts";
+import type { DrawnWorkload, Resolved } from "./workload.ts";
 
 type TransactionKind = "transactWrite" | "transactGet" | "move" | "transaction";
 
 type TransactionWorkload = Pick<
-  DrawnWorkload,
-  "keys" | "sort" | "table" | "valueBytes" | "keyBytes" | "transactions" | "attributes"
+  Resolved<DrawnWorkload>,
+  "keys" | "sort" | "table" | "valueBytes" | "keyBytes" | "transactions" | "attributes" | "reads"
 >;
 
 const defaultChoice: TransactionChoice = { items: 1 };
@@ -188,14 +189,14 @@ const accountsReadyAt = seconds(3);
  * steps. Before the accounts are ready, that field is dropped, which leaves a plain read.
  */
 function startSingleItemTransfer(
-  { table, valueBytes: bytes }: TransactionWorkload,
+  { table, valueBytes: bytes, reads }: TransactionWorkload,
   { accounts, amount, checked = true }: TransferOptions,
   u32: () => number,
   at: LocalTime,
 ): Call {
   const { from, to } = drawAccounts(table, accounts, u32);
   const move = { from, to, amount, checked, bytes, side: "debit", mark: undefined } as const;
-  const read = readAccount(move);
+  const read = readAccount({ ...move, readConsistency: drawReadConsistency(reads, u32) });
   const { move: _transfer, ...plain } = read;
   return at < accountsReadyAt ? plain : read;
 }

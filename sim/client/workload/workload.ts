@@ -3,6 +3,7 @@
 import type { Distribution } from "../../kernel/random/distribution.ts";
 import type { Consistency } from "../../parts/requests/operation.ts";
 import { type OptionKeys, validateOptions } from "../../parts/settings/options.ts";
+import type { Driver } from "../driver.ts";
 import type { RecordedLog } from "../request-log/recorded-log.ts";
 import type { ReservedIds } from "../scripted-ids.ts";
 import { type ClosedArrivals, type OpenArrivals, workers } from "./arrivals.ts";
@@ -23,9 +24,11 @@ export type Reads = Consistency | { readonly strong: number };
 export interface DrawnWorkload {
   readonly arrivals: OpenArrivals | ClosedArrivals;
   readonly mix: Mix;
-  readonly reads: Reads;
-  /** If this workload replaces another one, it keeps that one's `reads`. */
-  readonly inheritsReads?: true;
+  /**
+   * The level of every read outside a transaction, including that of a read-modify-write. Defaults
+   * to the system's default: eventual for a database, and strong for your own protocol.
+   */
+  readonly reads?: Reads;
   /** Consistency level of single-item writes. Defaults to the system's default. */
   readonly writeConsistency?: Consistency;
   readonly keys: KeyChoice;
@@ -60,8 +63,6 @@ export interface DrawnWorkload {
    * is sent once, with the value that the client last saw.
    */
   readonly optimisticLocking?: boolean;
-  /** The read of a `conditionalIncrement` has the consistency of `reads`. By default, it is strong. */
-  readonly incrementsUseReads?: boolean;
   /** Reads each acknowledged write again, from the index of `queries` or else with a get. */
   readonly readBack?: ReadBack;
   /** Defaults to one item per transaction. */
@@ -91,8 +92,8 @@ export interface RecordedWorkload {
   readonly initialKeys?: ReadonlySet<string>;
   readonly reservedIds?: ReservedIds;
   readonly readBack?: ReadBack;
-  /** The read consistency for entries that do not specify one. */
-  readonly reads: Reads;
+  /** The read consistency for entries that do not specify one. Defaults to the system's default. */
+  readonly reads?: Reads;
   /** The table of all keys in the log. Omitted if the system has only one table. */
   readonly table?: string;
   /** The index keys of the items, which a log does not record. Their size is part of the item's. */
@@ -101,6 +102,15 @@ export interface RecordedWorkload {
 }
 
 export type Workload = DrawnWorkload | RecordedWorkload;
+
+/** A workload as its clients get it, with the system's default in place of an omitted read level. */
+export type Resolved<Given extends Workload = Workload> = Given & { readonly reads: Reads };
+
+export const withDefaultReads = <Given extends Workload>(
+  workload: Given,
+  { defaultReads = "strong" }: Pick<Driver, "defaultReads">,
+): Resolved<Given> =>
+  workload.reads ? (workload as Resolved<Given>) : { ...workload, reads: defaultReads };
 
 export const withDefaultTable = (workload: Workload, table: string | undefined): Workload =>
   table === undefined || workload.table !== undefined ? workload : { ...workload, table };
@@ -119,11 +129,8 @@ export function withIndexKeysOf(replaced: Workload | undefined, workload: Worklo
 export function withDefaultsOf(replaced: Workload | undefined, workload: Workload): Workload {
   if (replaced === undefined || isRecorded(workload)) return workload;
   const finds = isRecorded(replaced) ? undefined : replaced.finds;
-  return {
-    ...(finds !== undefined && { finds }),
-    ...workload,
-    ...(workload.inheritsReads && { reads: replaced.reads }),
-  };
+  const { reads } = replaced;
+  return { ...(finds !== undefined && { finds }), ...(reads && { reads }), ...workload };
 }
 
 export const isRecorded = (workload: Workload): workload is RecordedWorkload =>
@@ -139,14 +146,12 @@ export interface Load
     | "sets"
     | "returnsOld"
     | "optimisticLocking"
-    | "incrementsUseReads"
+    | "reads"
     | "readBack"
   > {
   /** Fraction of requests that are puts, with the rest gets. Specify either this or `mix`. */
   readonly writes?: number;
   readonly mix?: Partial<Mix>;
-  /** Default "strong". */
-  readonly reads?: Reads;
   readonly writeConsistency?: Consistency;
   readonly keys: KeyChoice;
   /** Default 900, the item size in the measurements of USENIX ATC '22, section 7. */
@@ -185,7 +190,6 @@ const generatedWorkloadKeys: OptionKeys<Omit<Load, "writes">> = {
   sets: true,
   returnsOld: true,
   optimisticLocking: true,
-  incrementsUseReads: true,
   mix: mixKeys,
   reads: { strong: true },
   readBack: { after: true, remote: true },
@@ -209,7 +213,6 @@ const loadKeys: OptionKeys<Load> = { writes: true, ...generatedWorkloadKeys };
 export const workloadKeys: OptionKeys<Workload> = {
   ...generatedWorkloadKeys,
   arrivals: true,
-  inheritsReads: false,
   original: false,
   initialKeys: false,
   reservedIds: false,
@@ -249,7 +252,7 @@ export const recorded = (load: {
   readonly retries?: boolean;
 }): RecordedWorkload => ({
   arrivals: { kind: "recorded", log: load.log, scale: validateScale(load.scale ?? 1) },
-  ...resolveReads(load),
+  ...validateReads(load),
   retries: load.retries ?? true,
 });
 
@@ -257,7 +260,7 @@ function resolveOptions(load: Load): Omit<DrawnWorkload, "arrivals"> {
   const { keys, valueBytes = 900, keyBytes, retries = true } = load;
   return {
     mix: resolveMix(load),
-    ...resolveReads(load),
+    ...validateReads(load),
     keys,
     valueBytes: validateBytes(valueBytes),
     ...(keyBytes === undefined ? {} : { keyBytes: validateBytes(keyBytes) }),
@@ -285,7 +288,6 @@ function pickOptionalFields(load: Load): Partial<DrawnWorkload> {
     ...(load.sets && { sets: load.sets }),
     ...(load.returnsOld && { returnsOld: load.returnsOld }),
     ...(load.optimisticLocking && { optimisticLocking: load.optimisticLocking }),
-    ...(load.incrementsUseReads && { incrementsUseReads: true }),
   };
 }
 
@@ -310,7 +312,8 @@ function resolveMix({ writes, mix }: Load): Mix {
   throw new RangeError(`expected a write fraction from 0 to 1, got ${writes}`);
 }
 
-function resolveReads({ reads = "strong" }: Pick<Load, "reads">): { readonly reads: Reads } {
+function validateReads({ reads }: Pick<Load, "reads">): Pick<Load, "reads"> {
+  if (reads === undefined) return {};
   if (typeof reads === "string" || (reads.strong >= 0 && reads.strong <= 1)) return { reads };
   throw new RangeError(`expected a fraction of strong reads from 0 to 1, got ${reads.strong}`);
 }
@@ -330,3 +333,8 @@ export const needsLastSeenValues = (workload: Workload): boolean =>
   isRecorded(workload) ||
   workload.mix.conditionalPut + workload.mix.conditionalUpdate + getIncrementWeight(workload.mix) >
     0;
+
+/** True if some request sends a get outside a transaction, as a read-modify-write does first. */
+export const sendsGets = ({ mix, optimisticLocking }: DrawnWorkload): boolean =>
+  mix.get + getIncrementWeight(mix) + (mix.addToSet ?? 0) + (mix.move ?? 0) > 0 ||
+  (optimisticLocking === true && mix.conditionalPut + mix.conditionalUpdate > 0);

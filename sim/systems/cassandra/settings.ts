@@ -50,11 +50,10 @@ export const settings = {
   }),
   writeConsistency: levelChoice<WriteLevel>(["ONE", "TWO", "THREE"], {
     native: "W",
-    default: "QUORUM",
+    default: "LOCAL_ONE",
     words: writeLevels,
-    meaning:
-      "Consistency level for writes that do not specify one. The name cassandra defaults to LOCAL_ONE.",
-    source: "assumption: the usual choice when consistency matters; drivers default to LOCAL_ONE",
+    meaning: "Consistency level for writes that do not specify one.",
+    source: "the drivers' default",
   }),
   strongReadLevel: levelChoice<ReadLevel | SerialLevel>(["ONE", "TWO", "THREE"], {
     native: "R",

@@ -8,6 +8,7 @@ import { ms, seconds } from "../../kernel/time.ts";
  */
 export const dynamoDriver: Driver = {
   unconditionalWrites: ["put", "update"],
+  defaultReads: "eventual",
   reads: { strong: "weaker", eventual: "weaker" },
   retries: {
     retried: { ...plainRetries.retried, "too-few-replicas": "transient" },

@@ -57,6 +57,7 @@ export const sdks: SdkPresets = {
 
 /** Describes DynamoDB's retryable errors and consistency guarantees, as the AWS SDKs see them. */
 export const dynamodbDriver: Driver = {
+  defaultReads: "eventual",
   countsUnits: true,
   retries: {
     // Based on the retryable traits in the API model. `client.sdk` selects which SDK's backoff is

@@ -26,6 +26,7 @@ export function relationalDriver(settings: readonly EffectiveSetting[]): Driver 
   const onPrimary = waitsForStandbys ? bestGuarantee : "weaker";
   const readsStandbys = getSetting("standbyReads") === "on";
   return {
+    defaultReads: "eventual",
     reads: { strong: onPrimary, eventual: readsStandbys ? "weaker" : onPrimary },
     writes: {
       off: "weaker",

@@ -61,10 +61,10 @@ export const settings = {
   } satisfies Setting<ReplicationMode> as Setting<ReplicationMode>,
   synchronousStandbys: count({
     native: ["synchronous_node_count", "rpl_semi_sync_source_wait_for_replica_count"],
-    default: 1,
+    default: 0,
     meaning:
-      "synchronous_node_count: number of standbys that must confirm a commit. 0 means asynchronous replication, which the names postgres and mysql default to.",
-    source: "PostgreSQL manual, synchronous_standby_names; 1 as in managed multi-zone databases",
+      "synchronous_node_count: number of standbys that must confirm a commit. 0 means asynchronous replication.",
+    source: "PostgreSQL manual, synchronous_standby_names",
   }),
   synchronousMode: onOff({
     default: true,

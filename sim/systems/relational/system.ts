@@ -52,7 +52,7 @@ const { shown: listSettings, changed: parseSettings } = settingTexts<Config>(
 
 /** Throws a RangeError if the layout has no valid primary. */
 export const relational = (options: Options = {}): System =>
-  createSystem(resolveAliases<Options>("relational", options), []);
+  createSystem(withModeDefault(configure(), resolveAliases<Options>("relational", options)), []);
 
 function createSystem(options: Options, explicitNames: readonly string[]): System {
   const {
@@ -86,7 +86,7 @@ function createSystem(options: Options, explicitNames: readonly string[]): Syste
 }
 
 /** Turning a synchronous mode on selects one standby, which is the default of synchronous_node_count. */
-function withModeDefault(config: Config, changes: Partial<Config>): Partial<Config> {
+function withModeDefault(config: Config, changes: Options): Options {
   const isTurnedOn =
     (changes.replicationMode ?? "off") !== "off" && config.synchronousStandbys === 0;
   return isTurnedOn ? { synchronousStandbys: 1, ...changes } : changes;

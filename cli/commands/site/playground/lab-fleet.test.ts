@@ -3,7 +3,7 @@ import type { LabEdit, LabView } from "../../../../reports/browser/lab-protocol.
 import { runLabRequest } from "./lab-request.ts";
 
 const run = (file: string, ...edits: readonly LabEdit[]): Promise<LabView> =>
-  runLabRequest({ link: { v: "3", seed: "1", file }, edits }, {});
+  runLabRequest({ link: { v: "4", seed: "1", file }, edits }, {});
 const createFile = (rest: string, duration = "4s") =>
   `systems: [dynamodb]\nworkload: {rate: 5/s, keys: 5}\nduration: ${duration}\n${rest}`;
 

@@ -10,7 +10,7 @@ import { renderLabTab } from "./lab-tab.ts";
 import { playgroundPage } from "./page.ts";
 
 const run = async (link: LabLink, ...edits: readonly LabEdit[]): Promise<LabView> =>
-  runLabRequest({ link: { v: "3", seed: "1", ...link }, edits }, await loadTestCatalog());
+  runLabRequest({ link: { v: "4", seed: "1", ...link }, edits }, await loadTestCatalog());
 const smallFile = (system: string) => `systems: [${system}]\nworkload: {rate: 2/s}\nduration: 8s\n`;
 const listChoices = ({ controls }: LabView, name: string) =>
   controls[name]?.options.map(([value]) => value);

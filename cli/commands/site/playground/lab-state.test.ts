@@ -17,7 +17,7 @@ test("a file's seed applies, and the seed of a link or the Seed box replaces it 
   t.like(await load({ file }), { seed: 42, state: { file } });
   t.like(await load({ file: smallFile }), { seed: 7, state: { file: smallFile } });
   const replaced = { seed: 7, state: { file: `${smallFile}seed: 7\n` } };
-  t.like(await load({ file, seed: "7", v: "3" }), replaced);
+  t.like(await load({ file, seed: "7", v: "4" }), replaced);
   t.like(await load({ file }, { kind: "seed", value: "7" }), replaced);
 });
 
@@ -74,7 +74,7 @@ for (const [parameters, fingerprint] of [
     const view = await run({ seed: "7", ...Object.fromEntries(new URLSearchParams(parameters)) });
     t.is(view.fingerprint, fingerprint);
     t.deepEqual(Object.keys(view.state), ["file"]);
-    t.deepEqual((await load({ ...view.state, v: "3" })).state, view.state);
+    t.deepEqual((await load({ ...view.state, v: "4" })).state, view.state);
   });
 }
 
@@ -82,7 +82,7 @@ test("an old link's faults replace those of every case, and their controls [slow
   const faults = '[{"kind":"pause","machine":"storage-a","from":1000000,"until":99000000}]';
   for (const scenario of ["leader-election", "cp-vs-ap"]) {
     const set = scenario === "cp-vs-ap" ? "partition=5s" : undefined;
-    const file = parse((await load({ scenario, faults, set, v: "3" })).state.file!);
+    const file = parse((await load({ scenario, faults, set, v: "4" })).state.file!);
     t.deepEqual(file.faults, [
       { kind: "pause", machine: "storage-a", from: "1s", until: file.duration },
     ]);
@@ -101,7 +101,7 @@ test("an old default goes only to the cases whose system has the setting [slow]"
 test("a scenario in code runs on any seed, and names the changes that it omits [slow]", async (t) => {
   const scenario = "two-writes-at-one-instant";
   const view = await run(
-    { scenario, lease: "4s", seed: "1", v: "3" },
+    { scenario, lease: "4s", seed: "1", v: "4" },
     { kind: "seed", value: "2" },
   );
   t.deepEqual([view.state, view.controls], [{ scenario, seed: "2" }, {}]);

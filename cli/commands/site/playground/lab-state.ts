@@ -36,7 +36,7 @@ export interface LoadedState {
 
 export async function loadState(request: LabRequest, catalog: Catalog): Promise<LoadedState> {
   // A state is a link without parameters to convert.
-  const link: LabLink = request.link ?? { ...request.state, v: "3" };
+  const link: LabLink = request.link ?? { ...request.state, v: "4" };
   const entry = link.scenario === undefined ? undefined : findCatalogEntry(catalog, link.scenario);
   if (entry && "load" in entry)
     return loadReadOnly((await entry.load()).default, link, request.edits);

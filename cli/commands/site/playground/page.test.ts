@@ -182,7 +182,7 @@ test.serial(
     const outage = measureText({ value: cases[0].measures.longestOutage.value, unit: "ms" });
     t.is((await page.textContent("#study-run :checked"))!.split(" to ")[0], `seed 13: ${outage}`);
     t.deepEqual(await findAccessibilityViolations(page), []);
-    t.regex(page.url(), /#file=[^&]*&v=3&time=[\d.]+$/, "the selected run is not part of the link");
+    t.regex(page.url(), /#file=[^&]*&v=4&time=[\d.]+$/, "the selected run is not part of the link");
     await click(4, "Partition zone a");
     t.is(await page.locator("#study").count(), 0, "an edit removes the outdated spread");
     await page.goBack();

@@ -1,6 +1,6 @@
 systems: [ postgresql:on ]
 topology: { timerPhases: random, placement: random }
-workload: { rate: 10/s, requests: { add-one-if-unchanged: 2, put-if-absent: 2 }, keys: scrambled-zipf:0.99:60 }
+workload: { rate: 10/s, requests: { add-one-if-unchanged: 2, put-if-absent: 2 }, keys: scrambled-zipf:0.99:60, reads: strong }
 duration: 6s
 faults:
   - { at: 1s, kill: leader }

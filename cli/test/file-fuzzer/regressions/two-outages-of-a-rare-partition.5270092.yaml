@@ -1,7 +1,7 @@
 systems: [ { system: cassandra, label: mine }, dynamodb ]
 topology: { timerPhases: random, placement: random-keys }
 table: { wcu: 5, warmWcu: 6000 }
-workload: { rate: "40/s:2s,10/s", requests: { read-then-put: 1 }, keys: 20, shards: 4 }
+workload: { rate: "40/s:2s,10/s", requests: { read-then-put: 1 }, keys: 20, shards: 4, reads: strong }
 duration: 24s
 seeds: 2
 faults:

@@ -90,7 +90,6 @@ export function buildGeneratedTraffic(input: PlanInput, itemCounts?: RequestCoun
       costsAfterWrites(writes / 2, midpoint),
       computeCosts(model, items.simulated(writes / 2, midpoint)),
     );
-  const strongReads = counts.getForUpdate + counts.transactGet;
   return {
     timeline,
     costsAfterWrites,
@@ -99,7 +98,7 @@ export function buildGeneratedTraffic(input: PlanInput, itemCounts?: RequestCoun
     itemBytes,
     indexShares: indexes.map(({ changeCoverage }) => changeCoverage),
     keys: [tableKeys.popular, ...gsiKeys.map(({ popular }) => popular)],
-    strongShare: Math.max(getStrongShare(workload), strongReads / (counts.read || 1)),
+    strongShare: Math.max(getStrongShare(workload), counts.transactGet / (counts.read || 1)),
     gsiReadShare: isGsiQueried ? (counts.query + counts.scan) / (counts.read || 1) : 0,
     assumesMoreItems,
     listCaveats: (outcome) =>

@@ -21,7 +21,7 @@ import { type Contention, type Costs, createCosts } from "./traffic.ts";
 /** The requests that one arrival causes on average. Each item of a batch is a request. */
 export interface RequestCounts {
   readonly get: number;
-  /** The strongly consistent read of a read-modify-write. */
+  /** The read of a read-modify-write. */
   readonly getForUpdate: number;
   readonly query: number;
   readonly scan: number;
@@ -51,10 +51,9 @@ export function countRequests(workload: DrawnWorkload): RequestCounts {
   const lockingReads = optimisticLocking
     ? share("conditionalPut", "conditionalUpdate") + (returnsOld ? 0 : conflict)
     : 0;
-  const incrementGets = workload.incrementsUseReads ? share("conditionalIncrement") : 0;
   const reads = {
-    get: share("get") * batch + incrementGets,
-    getForUpdate: share("increment", "conditionalIncrement") - incrementGets + lockingReads,
+    get: share("get") * batch,
+    getForUpdate: share("increment", "conditionalIncrement") + lockingReads,
     query: share("query"),
     scan: share("scan"),
     transactGet: share("transactGet"),
@@ -101,7 +100,7 @@ export interface TableItems extends Population {
 }
 
 export const getStrongShare = ({ reads }: Pick<DrawnWorkload, "reads">): number =>
-  typeof reads === "string" ? Number(reads === "strong") : reads.strong;
+  typeof reads === "object" ? reads.strong : Number(reads === "strong");
 
 /** Returns the probability that an existing item meets the conditions of `--condition`. */
 const computeConditionChance = ({ attributes = [], requires = [] }: DrawnWorkload): number =>
@@ -187,7 +186,7 @@ function addReadCosts(costs: Costs, model: CostModel, population: TableItems): v
   const transactUnits =
     counts.transactGet * (workload.transactions?.items ?? 1) * meanItemUnits(transactReadUnits);
   const getUnits =
-    (counts.get * getConsistencyFactor(strongShare) + counts.getForUpdate) * strongGet;
+    (counts.get + counts.getForUpdate) * getConsistencyFactor(strongShare) * strongGet;
   const gsiRequests = isGsi ? counts.query + counts.scan : 0;
   const tableRequests = counts.read - gsiRequests;
   if (gsiRequests > 0) costs.gsiRead = rangeUnits / gsiRequests;

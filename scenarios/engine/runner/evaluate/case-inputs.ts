@@ -44,7 +44,9 @@ export function describeWorkload(workload: Workload): Record<string, string> {
     Requests: weights.map(([kind, weight]) => `${shareText(weight / total)} ${kind}`).join(", "),
     Keys: describeKeys(keys),
     "Value size": bytesText(valueBytes),
-    Reads: typeof reads === "string" ? reads : `${shareText(reads.strong)} strong`,
+    ...(reads && {
+      Reads: typeof reads === "string" ? reads : `${shareText(reads.strong)} strong`,
+    }),
     ...(readBack && {
       "Read back": `each write after ${lengthText(readBack.after)}, by ${readBack.remote ? "a remote client" : "its client"}`,
     }),

@@ -3,11 +3,6 @@
 import { getSystemChecks, type Recorder } from "../../../../properties/contracts/system-checks.ts";
 import type { NetworkSide } from "../../../../properties/results/client-impact.ts";
 import type { Operation, OutageScopes } from "../../../../sim/client/history.ts";
-import {
-  type DrawnWorkload,
-  isRecorded,
-  type Workload,
-} from "../../../../sim/client/workload/workload.ts";
 import type { World } from "../../../../sim/kernel/observer.ts";
 import { at, type SimTime } from "../../../../sim/kernel/time.ts";
 import type { Assembled } from "../prepare/assemble.ts";
@@ -32,10 +27,6 @@ export function createOutageScopes(
   const findHomeItem = createHomeItemFinder(clientGroups);
   const rolledBack = recorders.flatMap((recorder) => recorder.rolledBackRequests?.(world) ?? []);
   const regionConflicts = recorders.flatMap((recorder) => recorder.listRegionConflicts?.() ?? []);
-  const workloads = clientGroups.flatMap(({ workload }) => findOriginal(workload) ?? []);
-  const readsAnyKey = workloads.some(readsOrdinaryKeysFirst);
-  const startsWrite = ({ key, item, consistency }: Operation): boolean =>
-    consistency !== "eventual" && (readsAnyKey || /^(counter|account)-/.test(item?.key ?? key));
   return {
     loadEnds: Math.min(at(phases.loadEnds), world.now) as SimTime,
     faults: faults.map(({ from, until }) => ({ from, until })),
@@ -49,7 +40,6 @@ export function createOutageScopes(
     ...(locate && { findPartition: (attempt) => locate(findHomeItem(attempt)) }),
     ...(rolledBack.length > 0 && { rolledBack: new Set(rolledBack) }),
     ...(regionConflicts.length > 0 && { regionConflicts }),
-    ...((readsAnyKey || workloads.some(readsCountersFirst)) && { startsWrite }),
   };
 }
 
@@ -91,18 +81,3 @@ const createRegionLayout = (
     : undefined,
   findRegion: (zone) => recorders.find((each) => each.findRegion)?.findRegion?.(zone),
 });
-
-const findOriginal = (workload: Workload): DrawnWorkload | undefined =>
-  isRecorded(workload) ? workload.original && findOriginal(workload.original) : workload;
-
-const readsOrdinaryKeysFirst = ({ mix, optimisticLocking }: DrawnWorkload): boolean =>
-  Boolean(mix.addToSet || (optimisticLocking && mix.conditionalPut));
-
-/** Counters and accounts have keys of their own. */
-const readsCountersFirst = ({ mix, optimisticLocking }: DrawnWorkload): boolean =>
-  Boolean(
-    mix.increment ||
-      mix.conditionalIncrement ||
-      mix.move ||
-      (optimisticLocking && mix.conditionalUpdate),
-  );

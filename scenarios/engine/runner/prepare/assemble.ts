@@ -135,13 +135,12 @@ export function assemble(
   const phases = planPhases(scenario, scenarioCase, workload, system);
   const { loadEnds } = phases;
 
-  const { retries } = driver;
   const clientGroups = buildClientGroups({
     zones,
     workload,
     tenants,
     settings,
-    retries,
+    driver,
     sdk,
     loadEnds,
   });

@@ -14,7 +14,9 @@ import { type OpenArrivals, withRates } from "../../../../sim/client/workload/ar
 import {
   isRecorded,
   needsLastSeenValues,
+  type Resolved,
   type Workload,
+  withDefaultReads,
 } from "../../../../sim/client/workload/workload.ts";
 import type { Address } from "../../../../sim/kernel/role.ts";
 import type { Deployment, Zone } from "../../../../sim/kernel/system.ts";
@@ -31,7 +33,7 @@ import { setUpReadBack } from "./read-back.ts";
 export interface ClientGroup {
   /** Undefined for the topology's clients. */
   readonly tenant: string | undefined;
-  readonly workload: Workload;
+  readonly workload: Resolved;
   readonly settings: ClientSettings;
   /** The versions that the chosen SDK preset stands for. */
   readonly sdkVersions?: string | undefined;
@@ -52,7 +54,7 @@ interface ClientGroupOptions {
   readonly tenants: readonly Tenant[];
   /** The default client settings, which a tenant may override. */
   readonly settings: ClientSettings;
-  readonly retries?: RetryPolicy | undefined;
+  readonly driver: Driver;
   readonly sdk?: SdkOptions | undefined;
   readonly loadEnds: Duration;
 }
@@ -63,7 +65,7 @@ export function buildClientGroups({
   workload,
   tenants,
   settings,
-  retries,
+  driver,
   sdk,
   loadEnds,
 }: ClientGroupOptions): ClientGroup[] {
@@ -82,14 +84,14 @@ export function buildClientGroups({
           {
             ...wholeRun,
             tenant: undefined,
-            workload,
+            workload: withDefaultReads(workload, driver),
             settings,
-            sdkVersions: findSdkVersions(sdk?.isChosen ? settings.sdk : undefined, retries),
+            sdkVersions: findSdkVersions(sdk?.isChosen ? settings.sdk : undefined, driver.retries),
             clients: own,
           },
         ]),
     ...tenants.map((tenant) =>
-      buildTenantGroup(tenant, { zones, settings, retries, sdk, loadEnds }),
+      buildTenantGroup(tenant, { zones, settings, driver, sdk, loadEnds }),
     ),
   ];
 }
@@ -108,9 +110,10 @@ function rejectDuplicateTenants(tenants: readonly Tenant[]): void {
 
 function buildTenantGroup(
   tenant: Tenant,
-  { zones, settings, retries, sdk, loadEnds }: Omit<ClientGroupOptions, "workload" | "tenants">,
+  { zones, settings, driver, sdk, loadEnds }: Omit<ClientGroupOptions, "workload" | "tenants">,
 ): ClientGroup {
   const { name, workload, client: own, rates, from = 0 as Duration, until = loadEnds } = tenant;
+  const { retries } = driver;
   const unknown = Object.keys(tenant.zones).find(
     (zone) => !zones.some((each) => each.name === zone),
   );
@@ -121,7 +124,7 @@ function buildTenantGroup(
     throw new RangeError(`tenant ${name} ends at ${until} µs, which is not after its start time`);
   return {
     tenant: name,
-    workload: rates === undefined ? workload : withRateSteps(name, workload, rates),
+    workload: withDefaultReads(rates ? withRateSteps(name, workload, rates) : workload, driver),
     settings: applyClientChanges(settings, own, retries, sdk),
     sdkVersions: findSdkVersions(own?.sdk ?? (sdk?.isChosen ? settings.sdk : undefined), retries),
     from,

@@ -98,7 +98,7 @@ const maxPageBytes = 1_048_576;
 function estimateUnits(kind: MixKind, workload: DrawnWorkload): { read?: number; write?: number } {
   const { keys, sort, transactions } = workload;
   const bytes = computeMaxItemSize(workload);
-  const consistency = workload.reads === "eventual" ? "eventual" : "strong";
+  const consistency = (workload.reads ?? "eventual") === "eventual" ? "eventual" : "strong";
   const readItems = (count: number) =>
     readUnits(Math.min(maxPageBytes, count * bytes), consistency);
   // An unbounded number of items fills a page, even at one byte each.
@@ -120,7 +120,7 @@ function estimateUnits(kind: MixKind, workload: DrawnWorkload): { read?: number;
       return { write: transactionFactor * write };
     case "increment":
     case "conditionalIncrement":
-      return { read: readUnits(bytes, "strong"), write };
+      return { read: readItems(1), write };
     default:
       return { write };
   }

@@ -1,13 +1,13 @@
 /** Decides how a client's writes are read back, and by which client. */
 
 import type { ReadBackSetup } from "../../../../sim/client/client-state.ts";
-import { isRecorded, type Workload } from "../../../../sim/client/workload/workload.ts";
+import { isRecorded, type Resolved } from "../../../../sim/client/workload/workload.ts";
 import type { Address } from "../../../../sim/kernel/role.ts";
 import { type Duration, us } from "../../../../sim/kernel/time.ts";
 import type { Topology } from "../../scenario.ts";
 
 interface ClientGroup {
-  readonly workload: Workload;
+  readonly workload: Resolved;
   readonly clients: readonly { readonly zone: string; readonly address: Address }[];
 }
 

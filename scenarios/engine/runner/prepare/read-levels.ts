@@ -1,8 +1,14 @@
 /** Finds the levels at which a workload reads. */
 
 import { getSystemDriver } from "../../../../properties/contracts/system-checks.ts";
-import type { AnyCall } from "../../../../sim/client/call.ts";
-import { isRecorded, type Reads, type Workload } from "../../../../sim/client/workload/workload.ts";
+import { type AnyCall, hasReadStep } from "../../../../sim/client/call.ts";
+import type { IndexQueries } from "../../../../sim/client/workload/page-choice.ts";
+import {
+  isRecorded,
+  type Reads,
+  type Resolved,
+  sendsGets,
+} from "../../../../sim/client/workload/workload.ts";
 import type { System } from "../../../../sim/kernel/system.ts";
 import type { Scenario } from "../../scenario.ts";
 
@@ -12,7 +18,7 @@ export function explainUnusedPreference({
   clientGroups,
 }: {
   readonly system: System;
-  readonly clientGroups: readonly { readonly workload: Workload }[];
+  readonly clientGroups: readonly { readonly workload: Resolved }[];
 }): string | undefined {
   const { readPreference } = getSystemDriver(system);
   const workloads = clientGroups.map(({ workload }) => workload);
@@ -32,36 +38,30 @@ export function rejectUnusedPreference({ generate }: Scenario, reason: string | 
   if (reason !== undefined && generate === undefined) throw new RangeError(reason);
 }
 
-export const isPlainRead = (
-  call: AnyCall,
-): call is Extract<AnyCall, { kind: "get" | "query" | "scan" }> =>
-  call.kind === "get" || call.kind === "query" || call.kind === "scan";
-
 /** Lists the levels of the workload's reads outside transactions. */
-export function listReadLevels(workload: Workload): readonly string[] {
+export function listReadLevels(workload: Resolved): readonly string[] {
   if (isRecorded(workload)) {
     const { calls, consistencies = [undefined] } = workload.arrivals.log;
     const readBacks = workload.readBack ? expandReads(workload.reads) : [];
     if (calls !== undefined) return [...new Set([...calls.flatMap(listCallLevels), ...readBacks])];
     return [...new Set(consistencies)].flatMap((each) => each ?? expandReads(workload.reads));
   }
-  const { mix, reads, queries, scans, incrementsUseReads, optimisticLocking } = workload;
-  const locks = optimisticLocking && mix.conditionalPut + mix.conditionalUpdate;
+  const { mix, reads, queries, scans } = workload;
+  const getPageLevel = (index: IndexQueries | undefined) =>
+    index ? (index.reads ?? "eventual") : reads;
   const levels = [
-    mix.get && reads,
-    (mix.query || workload.readBack) &&
-      (queries?.index ? (queries.index.reads ?? "eventual") : reads),
-    mix.scan && (scans?.index ? (scans.index.reads ?? "eventual") : reads),
-    mix.conditionalIncrement && (incrementsUseReads ? reads : "strong"),
-    (mix.increment || mix.addToSet || mix.move || locks) && "strong",
+    sendsGets(workload) && reads,
+    (mix.query || workload.readBack) && getPageLevel(queries?.index),
+    mix.scan && getPageLevel(scans?.index),
   ];
   return levels.flatMap((each) => (each ? expandReads(each) : []));
 }
 
-function listCallLevels(call: AnyCall): readonly string[] {
-  if (isPlainRead(call)) return [call.consistency ?? "strong"];
-  if ("readConsistency" in call && call.readConsistency) return [call.readConsistency];
-  return ["move", "adds", "change", "lockingRound"].some((key) => key in call) ? ["strong"] : [];
+export function listCallLevels(call: AnyCall): readonly string[] {
+  if (call.kind === "get" || call.kind === "query" || call.kind === "scan")
+    return [call.consistency ?? "strong"];
+  if (call.kind !== "put" && call.kind !== "update") return [];
+  return hasReadStep(call) ? [call.readConsistency ?? "strong"] : [];
 }
 
 const expandReads = (reads: Reads): readonly string[] =>

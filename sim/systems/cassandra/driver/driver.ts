@@ -25,6 +25,7 @@ export function cassandraDriver(settings: readonly EffectiveSetting[]): Driver {
   return {
     // An update increments a counter column, which lightweight transactions do not support.
     unconditionalWrites: ["update"],
+    defaultReads: "eventual",
     reads: {
       strong: reads[String(getSetting("strongReadLevel"))] ?? "weaker",
       eventual: "weaker",

@@ -15,6 +15,7 @@ export function mongodbDriver(settings: readonly EffectiveSetting[]): Driver {
     (level) => getSetting(`${level}ReadLevel`) === "linearizable",
   );
   return {
+    defaultReads: "eventual",
     reads: {
       strong: getSetting("strongReadLevel") === "linearizable" ? "linearizable" : "weaker",
       eventual: "weaker",

@@ -16,10 +16,10 @@ export const lockSettings = {
     source: "Patroni, how it works",
   }),
   lockService: choice<"shared" | "dedicated">({
-    default: "shared",
+    default: "dedicated",
     words: ["shared", "dedicated"],
     meaning:
-      "Whether the lock service (etcd) shares the database machines and fails with them, or has its own machine in each zone. The names postgres and mysql default to dedicated.",
+      "Whether the lock service (etcd) shares the database machines and fails with them, or has its own machine in each zone.",
     source: "assumption: both layouts are common",
   }),
   voterZones: text({

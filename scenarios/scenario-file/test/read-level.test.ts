@@ -160,8 +160,12 @@ for (const [name, expansion, system] of [
   test(`${name}, ${expansion} and the constructor have the same settings and levels`, async (t) => {
     const describe = (scenario: Scenario) => {
       const prepared = prepare(scenario, { seed: 1, changes: {}, roles: "initial" })[0]!;
-      // Without a synchronous standby, `on` waits only for the local flush.
-      const { synchronousCommit: _, ...settings } = getSettingValues(prepared.assembled.system);
+      // `levels` has what the defaults of these two, `on` and `implicit`, mean in this topology.
+      const {
+        synchronousCommit: _,
+        writeConcern: __,
+        ...settings
+      } = getSettingValues(prepared.assembled.system);
       return { settings, levels: describeSimulatedCase(prepared).levels };
     };
     const named = await parse({ systems: name });

@@ -112,7 +112,7 @@ test("a run counts the reads of a GSI in its answer and its cost [slow]", async 
   });
   const { code, answer } = await type(`${run} ${input} ${gate}`);
   t.is(code, 1);
-  t.regex(answer, /^No\..*GSI by-day needs 100 RCU and has 5.*a plan of the metrics/);
+  t.regex(answer, /^No\..*GSI by-day needs 100 RCU and sustains 5/);
   for (const command of ["run a.yaml --seed 1", "plan a.yaml"])
     t.is((await type(`${command} --workload m.csv ${gate}`)).code, 1, command);
   t.regex((await type("advise a.yaml --workload m.csv")).answer, /GSI by-day needs 100 RCU/);

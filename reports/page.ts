@@ -69,7 +69,7 @@ function renderDetails(
       renderCollapsedPanel("findings", "Findings", "What did the application see, and why?", [
         findings,
       ]),
-    result.bill && renderBillSection(result.bill),
+    result.bill && renderBillSection(result.bill, "this run"),
     renderInputsPanel(inputs),
     renderDefaults(result.cases),
     renderRawResults({ ...result, outcome: describeOutcome(result) }),

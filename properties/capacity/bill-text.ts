@@ -18,18 +18,22 @@ import type {
   UnitRates,
 } from "../results/bills.ts";
 
-export const billHeads = ["", "this run", "per month", "on demand", "provisioned"] as const;
+/** What was measured, and is extrapolated to a month. */
+export type BillBasis = "this run" | "this plan";
 
-/** Returns the rows of the bill's table, with one cell per heading in `billHeads`. */
-export const billRows = ({
-  lines,
-  unused,
-  month,
-  month12,
-  prewarming,
-  run,
-  committed,
-}: CaseBill): readonly (readonly string[])[] => [
+export const listBillHeads = (basis: BillBasis): readonly string[] => [
+  "",
+  basis,
+  "per month",
+  "on demand",
+  "provisioned",
+];
+
+/** Returns the rows of the bill's table, with one cell per heading of `listBillHeads`. */
+export const billRows = (
+  { lines, unused, month, month12, prewarming, run, committed }: CaseBill,
+  basis: BillBasis,
+): readonly (readonly string[])[] => [
   ...lines.map((line) => [
     formatLineName(line),
     ...formatAmounts(line),
@@ -40,7 +44,7 @@ export const billRows = ({
   formatTotal("total per month", month),
   ...committed.map(committedRow),
   ...(month12 ? [formatTotal("total in month 12", month12)] : []),
-  formatTotal("total for this run", run),
+  formatTotal(`total for ${basis}`, run),
   ...(prewarming
     ? [
         [
@@ -144,14 +148,14 @@ const capacityBasisText = {
   both: "as configured or, for on-demand tables, enough for the busiest minute at 70 % utilization",
 } as const;
 
-export function describeBillPrices(bills: Bills): readonly string[] {
+export function describeBillPrices(bills: Bills, basis: BillBasis): readonly string[] {
   const { region, pricesFrom, pricesTo, free, notIncluded, cases } = bills;
   const priceDates = pricesFrom === pricesTo ? pricesTo : `${pricesFrom} to ${pricesTo}`;
   const hasLine = (what: string): boolean =>
     cases.some(({ lines }) => lines.some((line) => line.what === what));
-  const basis = cases.some(({ atConfiguredRates }) => atConfiguredRates)
+  const source = cases.some(({ atConfiguredRates }) => atConfiguredRates)
     ? "the configured request rates"
-    : "this run";
+    : basis;
   const hasFixedStorage = hasLine("storage") && cases.every(({ growth }) => growth === undefined);
   const freeTier = [
     ...(free["storage-gigabyte-month"]
@@ -160,7 +164,7 @@ export function describeBillPrices(bills: Bills): readonly string[] {
     ...(free["streams-read"] ? [`${countText(free["streams-read"])} stream reads`] : []),
   ];
   return [
-    `Monthly costs extrapolate ${basis} to 730 hours${hasFixedStorage ? ", with the storage size at the end of the run" : ""}.`,
+    `Monthly costs extrapolate ${source} to 730 hours${hasFixedStorage ? `, with the storage size at the end of ${basis.replace("this", "the")}` : ""}.`,
     `Prices are for ${region}, as of ${priceDates}.`,
     ...describeUnpricedRegions(bills),
     ...(cases.some(({ committed }) => committed.length > 0)

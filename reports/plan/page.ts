@@ -95,7 +95,7 @@ function renderFigures(plan: CapacityPlan, prefix: string): Markup {
   const { table, bill, usage, pricing, stream } = plan;
   const { throttled, attempts, untold } = usage;
   const bills = { ...pricing, cases: [{ case: table, ...bill, throttled, attempts, untold }] };
-  return markup`${renderCapacityPanel(plan, prefix)}${renderHotKeys(plan, prefix)}${stream && renderStreamPanel(plan, stream, prefix)}${renderBillSection(bills, `${prefix}bill`)}`;
+  return markup`${renderCapacityPanel(plan, prefix)}${renderHotKeys(plan, prefix)}${stream && renderStreamPanel(plan, stream, prefix)}${renderBillSection(bills, "this plan", `${prefix}bill`)}`;
 }
 
 function renderOtherCase(

@@ -1,8 +1,8 @@
 import {
-  billHeads,
   billRows,
   describeBillCapacity,
   describeBillPrices,
+  listBillHeads,
 } from "../../../properties/capacity/bill-text.ts";
 import { valueText } from "../../../properties/metrics/measure-text.ts";
 import { findMetricRecord, getMetricLabel } from "../../../properties/metrics/metric-labels.ts";
@@ -358,13 +358,13 @@ function renderBills(bills: Bills, paint: Paint, width: number): string {
     const head = several ? `bill for ${bill.case}` : "bill";
     return `\n${paint.bold(head)}\n${indented(renderBillTable(bill, paint, width))}${paragraph(describeBillCapacity(bill))}`;
   });
-  return `${blocks.join("")}${several ? "\n" : ""}${paragraph(describeBillPrices(bills))}`;
+  return `${blocks.join("")}${several ? "\n" : ""}${paragraph(describeBillPrices(bills, "this run"))}`;
 }
 
 function renderBillTable(bill: CaseBill, paint: Paint, width: number): string {
   const cells: readonly (readonly Cell[])[] = [
-    billHeads.map((text) => ({ text, paint: paint.dim })),
-    ...billRows(bill).map((row) => row.map((text) => ({ text }))),
+    listBillHeads("this run").map((text) => ({ text, paint: paint.dim })),
+    ...billRows(bill, "this run").map((row) => row.map((text) => ({ text }))),
   ];
   return renderColumns(cells, fitColumns(cells, width));
 }

@@ -8,6 +8,8 @@ export interface FailoverStatus {
    * lease".
    */
   readonly afterElection?: string;
+  /** Set on a replica that cannot vote until it has copied its data from another one. */
+  readonly isEmpty?: true;
   /** Set on a leader whose requests wait for other replicas. */
   readonly awaitsReplicas?: true;
   /**

@@ -14,6 +14,7 @@ const phrases: Readonly<Record<OutageReason, string>> = {
   "leader-away": "waiting for the leader to return",
   "all-down": "waiting for any replica to return",
   "no-majority": "waiting for a majority of the replicas",
+  "empty-replicas": "waiting for a majority of replicas that have not lost their data",
   "lock-service": "waiting for the lock service",
   election: "election",
   yielding: "yielding to a server that had a longer log but did not take over",

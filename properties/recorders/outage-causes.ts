@@ -184,6 +184,9 @@ function findReason(moment: Moment): Reason {
     isMajority(voters.length - listUnreachable(moment, machine, voters).length, voters.length),
   );
   if (connected.length === 0) return { reason: hasLockService ? "lock-service" : "no-majority" };
+  const voting = connected.filter((machine) => !findStatus(statuses.get(machine), time)?.isEmpty);
+  if (voting.length < connected.length && !isMajority(voting.length, voters.length))
+    return { reason: "empty-replicas" };
   if (areClientsSeparated(moment, connected)) return { reason: "client-isolation" };
   const tenure = tenures.findLast(({ at }) => at <= time);
   const status = tenure && findStatus(statuses.get(tenure.machine), time);

@@ -179,6 +179,8 @@ export type OutageReason =
   | "leader-away"
   | "all-down"
   | "no-majority"
+  /** Enough replicas were reachable, but some of them had lost their data and could not vote. */
+  | "empty-replicas"
   | "lock-service"
   | "election"
   /** A candidate deferred to a server with a longer log. */

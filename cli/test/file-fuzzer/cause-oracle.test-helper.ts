@@ -53,6 +53,9 @@ function findBound({ faults, settings }: ExplainedCase, cause: OutageCause): num
   );
   if (faultReasons.includes(reason) || (reason.startsWith("replicas") && cause.machines))
     return faultTime;
+  // Only a wipe empties a replica, and two empty ones never recover.
+  if (reason === "empty-replicas")
+    return faults.some((each) => each.name === "wipe" && each.from <= from) ? Infinity : 0;
   // Timers run on the machines' clocks.
   if (unboundedReasons.includes(reason) || faults.some(({ name }) => name.startsWith("clock")))
     return Number.POSITIVE_INFINITY;

@@ -46,8 +46,8 @@ const statuses: Readonly<Record<ReplicaState["role"], Omit<RoleStatus, "text" | 
     does: "has lost contact with the leader and asks the other replicas whether they can reach it",
   },
   follower: { state: "standby", obstacle: "detection" },
-  joining: { state: "recovering" },
-  recovering: { state: "recovering" },
+  joining: { state: "recovering", isEmpty: true },
+  recovering: { state: "recovering", isEmpty: true },
 };
 
 const activities = {

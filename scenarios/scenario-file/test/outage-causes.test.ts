@@ -227,3 +227,12 @@ duration: 40s`);
   t.regex(cause, /\d\d[\d.]* s of rejections because too few replicas were considered alive/);
   t.notRegex(cause, /unexplained/);
 });
+
+test("replicas that lost their disks cannot vote, so the outage is not an election [slow]", async (t) => {
+  const { cause } = await run(`systems: [dynamodb]
+workload: { rate: 10/s }
+faults: [{ at: 1s, wipe: followers, for: 2s }]
+duration: 15s`);
+  t.regex(cause, /\b1\d s of waiting for a majority of replicas that have not lost their data/);
+  t.notRegex(cause, /election/);
+});

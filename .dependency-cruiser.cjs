@@ -18,6 +18,8 @@ const anyOf = (names) => `(${names.join("|")})`;
 /** The order of layers and folders does not apply to imports of this folder, which has its own rules. */
 const migrations = "^cli/migrations/";
 
+const toPattern = (file) => `^${file.replaceAll(".", "\\.")}$`;
+
 /** The files that read stored data. No code after them knows of earlier releases. */
 const storedDataReaders = [
   "api/stored-results.ts",
@@ -33,7 +35,45 @@ const storedDataReaders = [
   "cli/run-store/run-file.ts",
   "cli/run-store/stored-cases.ts",
   "reports/browser/report.ts",
-].map((file) => `^${file.replaceAll(".", "\\.")}$`);
+].map(toPattern);
+
+/** The tables of old names, and the code that applies them. The table of cases is a migration. */
+const oldNames = [
+  "properties/results/check-aliases.ts",
+  "properties/results/metric-aliases.ts",
+  "scenarios/catalog/aliases.ts",
+  "scenarios/engine/overrides/setting-names.ts",
+  "sim/parts/settings/resolve-aliases.ts",
+  "sim/parts/settings/setting-aliases.ts",
+].map(toPattern);
+
+/** The files that read names from a scenario file, a command line or a link. */
+const inputReaders = [
+  "cli/catalog/catalog-files.ts",
+  "cli/catalog/catalog.ts",
+  "cli/commands/advise/advise.ts",
+  "cli/commands/list/list.ts",
+  "cli/commands/replay/stored-argument.ts",
+  "cli/commands/run/header.ts",
+  "cli/commands/shrink/shrink.ts",
+  "cli/commands/site/page-plan.ts",
+  "cli/commands/site/playground/lab-catalog.ts",
+  "cli/commands/site/playground/lab-file.ts",
+  "cli/commands/sweep/sweep-study.ts",
+  "cli/options/metric-names.ts",
+  "cli/options/settings.ts",
+  "cli/options/vary.ts",
+  "cli/program.ts",
+  "scenarios/comparison/setting-changes.ts",
+  "scenarios/scenario-file/control-values.ts",
+  "scenarios/scenario-file/controls.ts",
+  "scenarios/scenario-file/copy.ts",
+  "scenarios/scenario-file/deployment/assignments.ts",
+  "scenarios/scenario-file/expect/expectations.ts",
+  "scenarios/scenario-file/presentation.ts",
+  "scenarios/scenario-file/scenario-reader.ts",
+  "scenarios/scenario-file/schema/metric-schema.ts",
+].map(toPattern);
 
 const layerRules = Object.keys(importOrder).map((layer, index, layers) =>
   forbid(
@@ -73,6 +113,12 @@ module.exports = {
       [sources, migrations, ...storedDataReaders],
       [migrations],
       "Convert stored data where it is read. If this file reads it, add it to storedDataReaders.",
+    ),
+    forbid(
+      "old-names-are-translated-on-entry",
+      [sources, migrations, ...oldNames, ...inputReaders],
+      [anyOf(oldNames)],
+      "Translate an old name where input is read. If this file reads it, add it to inputReaders.",
     ),
     forbid(
       "pages-convert-only-links",

@@ -78,7 +78,7 @@ buildScenario({ systems, faults: [{ at: "1s", ...(text ? { crash: "a" } : { "slo
 buildScenario({ systems, faults: [{ at: "1s", crash: "leader", factor: undefined }] });
 buildScenario({ systems, faults: text ? [{ at: "1s", crash: "a" }] : [] });
 buildScenario({ systems, faults: [crash({ machine: "a", from: seconds(1), until: seconds(2) })] });
-buildScenario({ systems, settings: { nodeDead: "9s", bug: text, "client.timeout": "1s", [text]: 1 } });
+buildScenario({ systems, settings: { nodeFailureTimeout: "9s", bug: text, "client.timeout": "1s", [text]: 1 } });
 buildScenario({ systems, settings: { leaderLease: "1s" }, client: { timeout: "1s" }, duration: "5 seconds" });
 buildScenario({ systems, duration: JSON.parse(text), faults: [JSON.parse(text)], settings: JSON.parse(text) });
 buildScenario({ systems, faults: JSON.parse(text) });

@@ -35,7 +35,7 @@ const banned: readonly (readonly [pattern: RegExp, instead: string, except?: Reg
     "the event queue",
     // These files import a system's code on demand, before a run starts. The scripts of the playground
     // and the overview wait for their worker and simulate nothing. The PNG export waits for an image.
-    /^scenarios\/(comparison\/(contenders|port-scenario|deployments)|study\/study|engine\/overrides\/edit-scenario|fault-matrix\/(columns|matrix-plan|run-matrix)|releases\/adapters|systems\/registry\/databases|scenario-file\/(scenario-file|scenario-reader|deployment\/systems))\.ts$|^reports\/browser\/(playground|plan-tab|overview|chart-export)[\w-]*\.ts$/,
+    /^scenarios\/(comparison\/(contenders|port-scenario|deployments)|study\/study|engine\/overrides\/edit-scenario|fault-matrix\/(columns|matrix-plan|run-matrix)|systems\/registry\/databases|scenario-file\/(scenario-file|scenario-reader|deployment\/systems))\.ts$|^reports\/browser\/(playground|plan-tab|overview|chart-export)[\w-]*\.ts$/,
   ],
   [/\bset(Timeout|Interval|Immediate)\b|\bqueueMicrotask\b/, "effects.setTimer"],
   [/\bMath\.(log|log2|log10|log1p|exp|expm1|sin|cos|tan|pow|cbrt|sinh|tanh)\b/, "exact-math.ts"],

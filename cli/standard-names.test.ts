@@ -6,9 +6,8 @@ import { queriesAreCorrect } from "../properties/checks/histories/queries-are-co
 import { getSystemChecks, underTest } from "../properties/contracts/system-checks.ts";
 import { checkAliases, toStandardCheck } from "../properties/results/check-aliases.ts";
 import type { RunResult } from "../properties/results/run-result.ts";
-import { findBreakReason } from "../scenarios/engine/expectation.ts";
 import { runScenario } from "../scenarios/engine/run.ts";
-import { holds, type Scenario } from "../scenarios/engine/scenario.ts";
+import { acceptScenario, type Scenario } from "../scenarios/engine/scenario.ts";
 import { metricWithin } from "../scenarios/scenario-file/expect/metric-within.ts";
 import { runFile } from "../scenarios/scenario-file/run-file.test-helper.ts";
 import { parseScenario } from "../scenarios/scenario-file/scenario-file.ts";
@@ -16,6 +15,7 @@ import { renderCaseDetails } from "./commands/run/case-details.ts";
 import { formatRequestedMetrics } from "./commands/run/run-once.ts";
 import { createTestCli } from "./commands.test-helper.ts";
 import { memoryIo } from "./memory-io.test-helper.ts";
+import { readMetricNames } from "./options/metric-names.ts";
 import { createPaint } from "./terminal/terminal.ts";
 
 const base = "systems: [dynamodb]\nduration: 1s\nworkload: { rate: 20/s }\n";
@@ -75,7 +75,10 @@ test("a file gives the same JSON with either name, and all output has the standa
   ])
     t.true(text.includes(name), name);
   t.notRegex(text, /callsThatExist|groups-are-whole|WaitServedOrNot/);
-  const [present, earlier] = formatRequestedMetrics(result, ["requestTypes", "callsThatExist"]);
+  const [present, earlier] = formatRequestedMetrics(
+    result,
+    readMetricNames(["requestTypes", "callsThatExist"], result),
+  );
   t.regex(present![1], /^\d/);
   t.deepEqual(earlier, present);
 });
@@ -92,21 +95,19 @@ test("errors suggest the standard name", async (t) => {
   );
 });
 
-test("metricWithin and breaksInvariants take either name", async (t) => {
+test("metricWithin and breaksInvariants reject an old name", async (t) => {
+  t.throws(() => metricWithin("callsThatExist" as "requestTypes", { max: 1 }), {
+    message: /unknown key "callsThatExist"/,
+  });
   const file = await parseScenario(base);
-  const expect = ["requestTypes", "callsThatExist"].map((name, index) =>
-    holds(metricWithin(name as "requestTypes", { max: index })),
-  );
-  const { properties } = run({ ...file, cases: [{ ...file.cases[0]!, expect }] }).cases[0]!;
-  t.deepEqual(
-    properties.filter(({ verdict }) => verdict === "broken").map(({ name }) => name),
-    ["requestTypes at most 0", "requestTypes at most 1"],
-  );
-  for (const name of ["stamps-rise", "timestamps-increase"]) {
-    const control = { ...file.cases[0]!, breaksInvariants: { [name]: "a reason" } };
-    t.is(findBreakReason(control, "timestamps-increase"), "a reason");
-    t.is(findBreakReason(control, "logs-agree"), undefined);
-  }
+  const accept = (name: string) => () =>
+    acceptScenario({
+      ...file,
+      cases: [{ ...file.cases[0]!, breaksInvariants: { [name]: "why" } }],
+    });
+  t.notThrows(accept("timestamps-increase"));
+  t.throws(accept("stamps-rise"), { message: /^unknown invariant "stamps-rise" in breaksInv/ });
+  t.throws(accept("timestamp-increase"), { message: /did you mean timestamps-increase/ });
 });
 
 for (const key of ["hintsStored", "leaderships", "refusedVotes"])
@@ -119,7 +120,7 @@ for (const key of ["hintsStored", "leaderships", "refusedVotes"])
     const result = store(run({ ...file, figures: { "–": [key] }, cases }));
     t.is(result.cases[0]!.measures[key]?.value, 7);
     t.deepEqual(result.figures, [key]);
-    t.deepEqual(formatRequestedMetrics(result, [key]), [[key, "7"]]);
+    t.deepEqual(formatRequestedMetrics(result, readMetricNames([key], result)), [[key, "7"]]);
   });
 
 test("--json has the names that --metrics and expect use [check]", async (t) => {

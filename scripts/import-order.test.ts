@@ -37,7 +37,7 @@ test("the picture in docs/architecture.md shows the import rules [golden]", (t) 
   t.is(readFileSync(page, "utf8"), expected, "run `npm run golden`");
 });
 
-test("the import check fails on a cycle between two folders, and on an unlisted import of a migration [check]", (t) => {
+test("the import check fails on a cycle between two folders, and on an unlisted import of a migration or old names [check]", (t) => {
   const project = mkdtempSync(join(tmpdir(), "quorate-imports-"));
   t.teardown(() => rmSync(project, { recursive: true }));
   const write = (path: string, text: string) => {
@@ -78,6 +78,16 @@ test("the import check fails on a cycle between two folders, and on an unlisted 
       .map(([, to]) => `import "${posix.relative(dirname(file), `cli/migrations/${to}`)}";`);
     write(file, lines.join("\n"));
   }
+  const oldNames = "sim/parts/settings/setting-aliases.ts";
+  const oldNameImports = [
+    ["cli/options/settings.ts", true],
+    ["cli/migrations/names.ts", true],
+    ["scenarios/engine/run.ts", false],
+    ["sim/systems/dynamo/system.ts", false],
+  ] as const;
+  write(oldNames, "export type T = string;");
+  for (const [file] of oldNameImports)
+    write(file, `import "${posix.relative(dirname(file), oldNames)}";`);
   const { status, stdout } = spawnSync(
     process.execPath,
     [
@@ -98,4 +108,6 @@ test("the import check fails on a cycle between two folders, and on an unlisted 
   t.false(isRejected("cli/test", "api"));
   for (const [file, to, isAllowed] of migrationImports)
     t.is(!stdout.includes(`${file} → cli/migrations/${to}`), isAllowed, `${file} imports ${to}`);
+  for (const [file, isAllowed] of oldNameImports)
+    t.is(!stdout.includes(`${file} → ${oldNames}`), isAllowed, file);
 });

@@ -27,7 +27,7 @@ export type {
 } from "../../sim/client/request-log/recorded-log.ts";
 export type { ReservedIds } from "../../sim/client/scripted-ids.ts";
 export type {
-  AliasedClientSettings as ClientSettings,
+  ClientSettings,
   ClientSettings as ResolvedClientSettings,
 } from "../../sim/client/settings.ts";
 export type { ClosedArrivals, OpenArrivals, RateStep } from "../../sim/client/workload/arrivals.ts";

@@ -1,6 +1,7 @@
 /** Converts the playground links of earlier releases to scenario files. */
 
 import type { LabLink } from "../../reports/browser/lab-protocol.ts";
+import { resolveSettingNames } from "../../scenarios/engine/overrides/setting-names.ts";
 import { omitEdits } from "../../scenarios/engine/overrides/variants.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import { asObject, InputError, isObject, tryParseJson } from "../../scenarios/inputs/parsing.ts";
@@ -50,7 +51,9 @@ export async function convertLabLink(
   parse: (text: string, changes?: Changes) => Promise<Scenario>,
 ): Promise<{ readonly text: string; readonly values: Changes }> {
   let converted = hasOldDefaults(link) ? migrateScenarioText(text) : text;
-  let values = { ...given, ...(link.lease !== undefined && { leaderLease: link.lease }) };
+  let values: Changes = { ...given, ...(link.lease !== undefined && { leaderLease: link.lease }) };
+  if (Object.keys(given).length > 0)
+    values = resolveSettingNames(values, await parse(converted, values));
   const write = async (changes: Changes) => {
     converted = writeControlValues(converted, await parse(converted, changes), changes);
   };

@@ -2,7 +2,7 @@
 
 import type { CaseSample, SeedEvidence, Variant } from "../../properties/results/study-result.ts";
 import { fuzzPrefix } from "../../scenarios/engine/fuzz/prefix.ts";
-import { findAliasScope, resolveAliases } from "../../sim/parts/settings/resolve-aliases.ts";
+import { findAliasScope, resolveAlias } from "../../sim/parts/settings/resolve-aliases.ts";
 import type { SweepPlan } from "../commands/sweep/plan.ts";
 import { type CaseProperty, compactLine, type SeedLine } from "../commands/sweep/seed-line.ts";
 import { toStandardCase, toStandardSystem } from "./case-names.ts";
@@ -60,9 +60,7 @@ function createSettingMigration(lines: readonly SeedLine[]) {
   return (name: string, value: string): readonly [string, string] => {
     // The topic has a control of this name.
     if (hasControl && name === "detection") return [name, value];
-    const meanings = new Map(
-      scopes.flatMap((scope) => Object.entries(resolveAliases(scope, { [name]: value }))),
-    );
+    const meanings = new Map(scopes.map((scope) => resolveAlias(scope, name, value)));
     meanings.delete(name);
     return meanings.size === 1 ? [...meanings][0]! : [name, value];
   };

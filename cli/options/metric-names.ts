@@ -7,8 +7,16 @@ import {
   suggestMetric,
 } from "../../properties/results/metric-records/metric-prefixes.ts";
 import { metricRecords } from "../../properties/results/metric-records/metric-records.ts";
+import type { RunResult } from "../../properties/results/run-result.ts";
 import { didYouMean } from "../../sim/parts/text/nearest.ts";
 import { UsageError } from "../process/usage-error.ts";
+
+export const listMetricNames = (results: readonly RunResult[]): readonly string[] =>
+  results.flatMap(({ cases }) => cases.flatMap(({ measures }) => Object.keys(measures)));
+
+/** Translates `--metrics`. This needs the results, because a user's metric may have an old name. */
+export const readMetricNames = (names: readonly string[] | undefined, ...results: RunResult[]) =>
+  names?.map((name) => resolveName(name, listMetricNames(results)));
 
 /**
  * Checks the names in `--metrics`.

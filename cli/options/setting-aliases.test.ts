@@ -59,6 +59,22 @@ test("a file's vary, controls and labels accept old names", async (t) => {
   t.regex(out, /"3 replicas"/);
 });
 
+test("a control and a plan accept an old value", async (t) => {
+  const { type, directory } = createCli(t);
+  for (const [values, given] of [
+    ["[racks, nothing]", "nothing"],
+    ["[racks, none]", "nothing"],
+    ["{ spread: racks, flat: nothing }", "flat"],
+  ]) {
+    const text = `systems: cassandra\nduration: 1s\ncontrols: { zones: { set: zonesAre, values: ${values} } }`;
+    writeFileSync(join(directory, "b.yaml"), text);
+    const { out, err } = await type(`run b.yaml --seed 1 --set zones=${given} --no-report --json`);
+    t.regex(out, /"name": "zoneMapping",\s+"value": "none"/, err);
+  }
+  const { code, err } = await type("plan --rate 9/s --set admissionFallback=refuse");
+  t.is(code, 0, err);
+});
+
 test("text and HTML show the standard names, whichever the input has", async (t) => {
   const { type, directory } = createCli(t);
   const short = await type("run a.yaml --seed 1 --set hints=off --out out");

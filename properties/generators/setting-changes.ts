@@ -2,7 +2,6 @@ import fc from "fast-check";
 import type { EffectiveSetting, System } from "../../sim/kernel/system.ts";
 import type { Duration } from "../../sim/kernel/time.ts";
 import { validateOptions } from "../../sim/parts/settings/options.ts";
-import { findAliasScope, resolveAliases } from "../../sim/parts/settings/resolve-aliases.ts";
 import { hasName } from "../../sim/parts/settings/setting.ts";
 import { formatDuration, parseDuration } from "../../sim/parts/text/duration-text.ts";
 import type { Arbitrary } from "./arbitrary.ts";
@@ -39,8 +38,6 @@ export function settingChanges(
       `expected positive scale factors with minFactor <= maxFactor, got ${minFactor} and ${maxFactor}`,
     );
   }
-  const given = Object.fromEntries(names.map((name) => [name, true]));
-  const standardNames = Object.keys(resolveAliases(findAliasScope(system.name), given));
   const getValues = (name: string) => {
     const setting = system.settings.find((each) => hasName(each, name));
     if (setting !== undefined)
@@ -48,7 +45,7 @@ export function settingChanges(
     throw new RangeError(`unknown setting "${name}": expected a setting of ${system.name}`);
   };
   return fc
-    .record(Object.fromEntries(standardNames.map((name) => [name, getValues(name)] as const)), {
+    .record(Object.fromEntries(names.map((name) => [name, getValues(name)] as const)), {
       requiredKeys: [],
       noNullPrototype: true,
     })

@@ -10,7 +10,6 @@ import {
   runCheck,
 } from "../contracts/property.ts";
 import type { Measures } from "../results/measure.ts";
-import { toStandardMetric } from "../results/metric-aliases.ts";
 import { explainUnusedPrefix, splitMetricName } from "../results/metric-records/metric-prefixes.ts";
 import { type Metrics, metricRecords } from "../results/metric-records/metric-records.ts";
 import type { MetricScope } from "../results/metric-records/metric-scope.ts";
@@ -86,8 +85,7 @@ const rejectUnknownNames = (metrics: Metrics): Metrics =>
         if (error) throw new MetricUseError(error);
         return undefined;
       }
-      const standard = toStandardMetric(name);
       const known = [...new Set([...Object.keys(target), ...metricRecords.keys()])];
-      throw new MetricUseError(`unknown metric "${name}"${didYouMean(standard, known)}`);
+      throw new MetricUseError(`unknown metric "${name}"${didYouMean(name, known)}`);
     },
   });

@@ -3,7 +3,6 @@
 import { dollarText } from "../../sim/parts/text/number-text.ts";
 import { isControlRun } from "../facts/violated-checks.ts";
 import { findMetricRecord, listKeyMetrics } from "../metrics/metric-labels.ts";
-import { createNameResolver } from "../results/check-aliases.ts";
 import { expectsFailure, getCaseLabel } from "../results/lead.ts";
 import type { CaseResult, RunResult } from "../results/run-result.ts";
 import { locateSides } from "./availability-cells.ts";
@@ -168,7 +167,7 @@ function classifyMetric(name: string): string | undefined {
 export function createBriefScorecard(run: RunResult, metrics: readonly string[] = []): Scorecard {
   const { lead } = run;
   const finished = listFinishedCases(run);
-  const names = [...metrics.map(createNameResolver(run.cases)), ...(lead?.metrics ?? [])];
+  const names = [...metrics, ...(lead?.metrics ?? [])];
   const others = lead?.metrics?.length
     ? listHarmColumns(run, names)
     : listDefaultColumns(run).filter((column) => {

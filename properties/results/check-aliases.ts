@@ -66,19 +66,3 @@ export const toStandardCheck = (name: string): string =>
  */
 export const resolveName = (names: string, known: readonly string[]): string =>
   `${names}`.replace(/[^|]+/g, (name) => (known.includes(name) ? name : toStandardCheck(name)));
-
-interface NamedResults {
-  readonly name: string;
-  readonly measures: object;
-  readonly properties?: readonly { readonly name: string }[];
-}
-
-/** Returns `resolveName` for the cases of a run. */
-export function createNameResolver(cases: readonly NamedResults[]): (names: string) => string {
-  const known = cases.flatMap(({ name, measures, properties = [] }) => [
-    name,
-    ...Object.keys(measures),
-    ...properties.map((each) => each.name),
-  ]);
-  return (names) => resolveName(names, known);
-}

@@ -10,7 +10,6 @@ import type { RegionalPrices } from "../../properties/results/bills.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
 import { validateOptions } from "../../sim/parts/settings/options.ts";
-import { resolveAliases } from "../../sim/parts/settings/resolve-aliases.ts";
 import { applyLoad, type CaseOptions, planKeys } from "../capacity/plan/options.ts";
 import type { PlanOptions } from "../capacity/plan/plan.ts";
 import { buildTableScenario } from "../catalog/table-scenario.ts";
@@ -147,8 +146,7 @@ export function adviseOnCase(
     skipsLatency: true,
     onTrial: true,
   });
-  const { maxThrottled, onTrial, skipsLatency, ...given } = options;
-  const rest = { ...given, settings: resolveAliases("dynamodb", given.settings) };
+  const { maxThrottled, onTrial, skipsLatency, ...rest } = options;
   // A plan models only global admission control. The event simulation tests the other kinds.
   const { admission = "gac", ...settings } = rest.settings ?? {};
   const isSimulated = admission !== "gac";

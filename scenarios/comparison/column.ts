@@ -13,7 +13,6 @@ import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import type { System } from "../../sim/kernel/system.ts";
 import { hasName } from "../../sim/parts/settings/setting.ts";
 import type { DeployedTable } from "../engine/described-table.ts";
-import { resolveSettingNames } from "../engine/overrides/setting-names.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
 import { adaptWorkload, type ConsistencyLevel } from "../systems/registry/consistency-level.ts";
 import { getComparisonProfile } from "../systems/registry/databases.ts";
@@ -53,8 +52,7 @@ export interface Column {
 
 /** @throws RangeError with a user-facing message for an invalid setting */
 export function setUpColumn(scenario: Scenario, contender: Contender): Column {
-  const { level = {} } = contender;
-  const changes = resolveSettingNames(contender.settings ?? {}, { cases: [contender] });
+  const { level = {}, settings: changes = {} } = contender;
   const ownCase =
     contender.ownCase ??
     (contender.deployment ? undefined : findCaseIfDefault(scenario, contender.system));

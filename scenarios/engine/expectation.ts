@@ -1,5 +1,4 @@
 import type { Property } from "../../properties/contracts/property.ts";
-import { resolveName } from "../../properties/results/check-aliases.ts";
 
 /**
  * The expected result of one check in one case. "holds" means that the check passes, and "broken"
@@ -55,12 +54,3 @@ export const reached = (mark: string, times = 1): Expectation =>
     mark,
     times,
   });
-
-/** Returns the reason why a case expects an invariant to fail, if it does. */
-export const findBreakReason = (
-  { breaksInvariants = {} }: { readonly breaksInvariants?: Readonly<Record<string, string>> },
-  invariant: string,
-) =>
-  Object.entries(breaksInvariants).find(
-    ([name]) => resolveName(name, [invariant]) === invariant,
-  )?.[1];

@@ -15,7 +15,6 @@ import type { Scratch } from "../../sim/kernel/scratch.ts";
 import type { Trace } from "../../sim/kernel/trace/trace.ts";
 import { type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";
 import { listRunControls } from "./overrides/controls.ts";
-import { resolveSettingNames } from "./overrides/setting-names.ts";
 import { probePlacements } from "./placement.ts";
 import { testCauses } from "./runner/cause-reruns.ts";
 import { buildResult } from "./runner/combine-results.ts";
@@ -168,7 +167,7 @@ export function planRun(
   observe: (assembled: Assembled) => readonly Observer[] = () => [],
 ): CasePlan {
   validateOptions("runScenario", options, optionKeys);
-  const input = { ...options, changes: resolveSettingNames(options.settings ?? {}, scenario) };
+  const input = { ...options, changes: options.settings ?? {} };
   const probeLimit = options.probeLimit ?? options.maxEvents;
   const cases = prepare(scenario, {
     ...input,

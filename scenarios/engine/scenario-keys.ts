@@ -9,7 +9,6 @@ import { rateStepKeys } from "../../sim/client/workload/arrivals.ts";
 import { workloadKeys } from "../../sim/client/workload/workload.ts";
 import { faultKinds } from "../../sim/faults/kinds.ts";
 import { acceptKeys, timeRule } from "../../sim/parts/settings/options.ts";
-import { acceptAliases } from "../../sim/parts/settings/resolve-aliases.ts";
 
 const topologyKeys = {
   transport: true,
@@ -28,9 +27,8 @@ const topologyKeys = {
   zones: { name: true, machines: true, clients: true },
 } as const;
 
-const clientKeys = {
+export const clientKeys = {
   ...acceptKeys(clientSettings),
-  ...acceptAliases("client"),
   retryOnUnknownOutcome: true,
   batchAttempts: true,
   transactionAttempts: true,

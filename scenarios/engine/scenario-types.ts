@@ -4,7 +4,7 @@ import type { ScheduleOptions } from "../../properties/generators/fault-schedule
 import type { MessageFaultForm } from "../../properties/generators/message-faults.ts";
 import type { Lead } from "../../properties/results/lead.ts";
 import type { SkippedCheck, UncheckedExpectation } from "../../properties/results/verdict.ts";
-import type { AliasedClientSettings } from "../../sim/client/settings.ts";
+import type { ClientSettings } from "../../sim/client/settings.ts";
 import type { RateStep } from "../../sim/client/workload/arrivals.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
@@ -47,7 +47,7 @@ export interface Case extends CaseSetup {
   readonly tenants?: readonly Tenant[];
   readonly duration?: Duration;
   /** Overrides individual client settings of the scenario. */
-  readonly client?: Partial<AliasedClientSettings>;
+  readonly client?: Partial<ClientSettings>;
   /** Set by `compare`: client settings as text, which apply as those of `--set` do. */
   readonly clientChanges?: Readonly<Record<string, string>>;
   /** The table that the system was deployed for. */
@@ -99,7 +99,7 @@ export interface Tenant {
   readonly name: string;
   readonly workload: Workload;
   /** Overrides individual client settings of the scenario. */
-  readonly client?: Partial<AliasedClientSettings>;
+  readonly client?: Partial<ClientSettings>;
   /** Number of clients in each zone. */
   readonly zones: Readonly<Record<string, number>>;
   /**
@@ -149,7 +149,7 @@ export interface Scenario {
   readonly workload?: Workload;
   /** Additional clients with their own workloads, which can run beside the topology's clients. */
   readonly tenants?: readonly Tenant[];
-  readonly client?: Partial<AliasedClientSettings>;
+  readonly client?: Partial<ClientSettings>;
   readonly faults: readonly FaultSpec[];
   /** Adds random faults drawn from the seed. `intensity` scales them, and 1 is the normal level. */
   readonly randomFaults?: {

@@ -1,7 +1,10 @@
 /** Defines, validates and transforms scenarios. */
 
+import { messagesConserved } from "../../properties/checks/invariants/messages-conserved.ts";
+import { getSystemChecks } from "../../properties/contracts/system-checks.ts";
 import { seconds } from "../../sim/kernel/time.ts";
 import { validateOptions } from "../../sim/parts/settings/options.ts";
+import { didYouMean } from "../../sim/parts/text/nearest.ts";
 import { applyChangedKeys, rememberOriginal } from "./changed-keys.ts";
 import { makeCallable, type WithCallableAnswer } from "./runner/evaluate/answer.ts";
 import { rejectDescriptionKeys, scenarioKeys } from "./scenario-keys.ts";
@@ -82,5 +85,21 @@ export function readScenario(value: Scenario): Scenario {
 export function acceptScenario(value: Scenario): Scenario {
   if (value instanceof Promise)
     throw new RangeError("the scenario is a promise: expected the value that it resolves to");
-  return applyChangedKeys(readScenario(value));
+  const accepted = applyChangedKeys(readScenario(value));
+  if (Array.isArray(accepted.cases))
+    for (const each of accepted.cases) rejectUnknownInvariants(each);
+  return accepted;
+}
+
+/** A case that expects an unknown invariant to fail would otherwise expect nothing. */
+function rejectUnknownInvariants(given: Case): void {
+  for (const name of Object.keys(given?.breaksInvariants ?? {})) {
+    const expected = given.expect.map(({ property }) => property);
+    const { invariants } = getSystemChecks(given.system);
+    const known = [...invariants, messagesConserved, ...expected].map((each) => each.name);
+    if (!known.includes(name))
+      throw new RangeError(
+        `unknown invariant "${name}" in breaksInvariants${didYouMean(name, known)}`,
+      );
+  }
 }

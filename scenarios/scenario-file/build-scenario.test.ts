@@ -110,7 +110,10 @@ test("strings, aliases, earlier names and the named parts of a description compi
     buildScenario({ systems: check ? "DynamoDB" : [system], expect: { maxOutage: "1s" } }),
     buildScenario({ systems: `${system}:strong` }),
     buildScenario({ systems: ["DynamoDB", "cassandra:ONE", { system: "Postgres", label: "a" }] }),
-    buildScenario({ systems: "dynamodb", expect: { holds: ["linearizable", "groups-are-whole"] } }),
+    buildScenario({
+      systems: "dynamodb",
+      expect: { holds: ["linearizable", "replication-groups-cover-all-keys"] },
+    }),
     buildScenario({
       systems: "dynamodb",
       cases: [

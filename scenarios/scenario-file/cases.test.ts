@@ -52,7 +52,7 @@ test("a placeholder has its words before or after its case", async (t) => {
 });
 
 test("the table of cases starts with the bounded metrics, under either name", async (t) => {
-  const expect = { metrics: { acknowledgedThrownAway: { max: 0 }, failovers: { max: 0 } } };
+  const expect = { metrics: { acknowledgedRolledBack: { max: 0 }, failovers: { max: 0 } } };
   const cases = [{ name: "one" }, { name: "two" }];
   const answer = "{loss of one}.";
   const result = await run({ ...shared, systems: "mongodb", cases, expect, answer });

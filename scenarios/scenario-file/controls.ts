@@ -10,7 +10,7 @@ import {
   isSameValue,
   valuePlaceholder,
 } from "../engine/overrides/controls.ts";
-import { findSettingName } from "../engine/overrides/setting-names.ts";
+import { findSettingName, resolveControlValue } from "../engine/overrides/setting-names.ts";
 import { isPath, type ScenarioOrigin, selectPaths } from "../engine/overrides/variants.ts";
 import {
   listAllSettings,
@@ -187,14 +187,18 @@ function readControls(document: ParsedDocument, context: ControlContext): Contro
       return { entry: each, ...readTarget(each, context) };
     });
     const [first, ...rest] = read.filter(({ own }) => own !== undefined);
-    const own = first?.own ?? draft.choices[0]!.value;
+    const targets = read.map(({ target }) => target);
+    const choices = draft.choices.map(({ word, value: written }) => {
+      const value = resolveControlValue(context.cases, { targets }, written);
+      return { word: word === written ? value : word, value };
+    });
+    const own = first?.own ?? choices[0]!.value;
     const different = rest.find((each) => !isSameValue(each.own!, own));
     different?.entry.fail(
       `${different.target.name} is ${different.own}, but ${first!.target.name} is ${own}: expected the same value in all targets of a control`,
     );
-    const targets = read.map(({ target }) => target);
     validateName(entry, targets, context.cases);
-    return { ...draft, targets, choices: withOwnValue(draft, own), default: own };
+    return { ...draft, targets, choices: withOwnValue(choices, own), default: own };
   });
 }
 
@@ -250,7 +254,7 @@ function readTarget(entry: Entry, context: ControlContext) {
 }
 
 /** Inserts the file's own value if it is not listed, in order if the values are amounts. */
-function withOwnValue({ choices }: Control, own: string): Control["choices"] {
+function withOwnValue(choices: Control["choices"], own: string): Control["choices"] {
   if (findChoice({ choices }, own)) return choices;
   const measure = (text: string): number => parseDuration(text) ?? Number.parseFloat(text);
   const position = choices.findLastIndex(({ value }) => measure(value) < measure(own)) + 1;

@@ -202,7 +202,7 @@ function repairReferences(
   const isShown = (name: string) =>
     checks.includes(toStandardCheck(name)) ||
     isColumnName(name) ||
-    findBoundedMetric(name.split(".").at(-1)!) !== undefined;
+    findBoundedMetric(toStandardCheck(name).split(".").at(-1)!) !== undefined;
   const keepShown = (value: unknown, name: string) =>
     name.split("|").every(isShown) ? value : undefined;
   return withValues(file, {

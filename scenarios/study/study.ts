@@ -7,7 +7,6 @@ import { validateOptions } from "../../sim/parts/settings/options.ts";
 import { editScenario } from "../engine/overrides/edit-scenario.ts";
 import { removeFaults } from "../engine/overrides/fault-replacement.ts";
 import { mergeIdenticalCases } from "../engine/overrides/merge-cases.ts";
-import { resolveVariation } from "../engine/overrides/setting-names.ts";
 import {
   formatValues,
   getFileVariation,
@@ -75,8 +74,8 @@ export async function runStudy(
     throw new RangeError("invalid seeds for study(): expected a count or a list of distinct seeds");
   const search = new SeedSearch(scenario, seeds);
   const vary = {
-    ...getFileVariation(scenario.file, collectSettings(scenario, options)),
-    ...resolveVariation(toVariation(options.vary ?? {}), scenario),
+    ...getFileVariation(scenario.file, collectSettings(options)),
+    ...toVariation(options.vary ?? {}),
   };
   validateValues(vary);
   const points = [];
@@ -122,7 +121,7 @@ function toVariation(vary: NonNullable<StudyOptions["vary"]>): Variation {
 }
 
 async function preparePoint(scenario: Scenario, variant: Variant, options: StudyOptions) {
-  const fixed = collectSettings(scenario, options);
+  const fixed = collectSettings(options);
   const settings = { ...fixed, ...variant.values };
   try {
     const changed = mapScenario(acceptScenario(await editScenario(scenario, settings)), (each) =>

@@ -8,11 +8,9 @@ import {
 import { cassandraChecks } from "../../properties/systems/cassandra/checks.ts";
 import type { System } from "../../sim/kernel/system.ts";
 import { acceptKeys, type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";
-import { acceptAliases, resolveAliases } from "../../sim/parts/settings/resolve-aliases.ts";
 import { cassandraDriver } from "../../sim/systems/cassandra/driver/driver.ts";
 import type { ReadLevel, SerialLevel } from "../../sim/systems/cassandra/levels.ts";
-import type { AliasedConfig } from "../../sim/systems/cassandra/settings.ts";
-import { settings } from "../../sim/systems/cassandra/settings.ts";
+import { type Config, settings } from "../../sim/systems/cassandra/settings.ts";
 import {
   type CassandraOptions,
   cassandra as createSystem,
@@ -20,7 +18,6 @@ import {
 
 const optionKeys: OptionKeys<CassandraOptions> = {
   ...acceptKeys(settings),
-  ...acceptAliases("cassandra"),
   bugs: true,
   indexes: { name: true, key: true, table: true },
 };
@@ -49,15 +46,12 @@ const withChecksAndDriver = (
  * Uses one consistency level for all reads and writes. A comparison calls this "cassandra:QUORUM",
  * for example.
  */
-export const cassandraAt = (
-  level: ReadLevel,
-  changes: Partial<AliasedConfig> = {},
-): SystemUnderTest =>
+export const cassandraAt = (level: ReadLevel, changes: Partial<Config> = {}): SystemUnderTest =>
   cassandra({
     writeConsistency: level,
     strongReadLevel: level,
     eventualReadLevel: level,
-    ...resolveAliases<CassandraOptions>("cassandra", changes),
+    ...changes,
   });
 
 /**

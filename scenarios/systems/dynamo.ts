@@ -3,15 +3,13 @@
 import { type SystemUnderTest, underTest } from "../../properties/contracts/system-checks.ts";
 import { dynamoChecks } from "../../properties/systems/dynamo/checks.ts";
 import { acceptKeys, type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";
-import { acceptAliases } from "../../sim/parts/settings/resolve-aliases.ts";
 import { dynamoDriver } from "../../sim/systems/dynamo/driver.ts";
-import type { AliasedConfig } from "../../sim/systems/dynamo/settings.ts";
+import type { Config } from "../../sim/systems/dynamo/settings.ts";
 import { settings } from "../../sim/systems/dynamo/settings.ts";
 import { dynamo as createSystem } from "../../sim/systems/dynamo/system.ts";
 
-const optionKeys: OptionKeys<AliasedConfig> = {
+const optionKeys: OptionKeys<Config> = {
   ...acceptKeys(settings),
-  ...acceptAliases("dynamo"),
   bugs: true,
 };
 
@@ -19,7 +17,7 @@ const optionKeys: OptionKeys<AliasedConfig> = {
  * A ring of Dynamo (2007) nodes.
  * The options are the settings in docs/generated/settings.md.
  */
-export function dynamo(changes: Partial<AliasedConfig> = {}): SystemUnderTest {
+export function dynamo(changes: Partial<Config> = {}): SystemUnderTest {
   validateOptions("dynamo", changes, optionKeys);
   return underTest(createSystem(changes), dynamoChecks, dynamoDriver);
 }

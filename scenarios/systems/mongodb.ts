@@ -4,14 +4,12 @@ import { type SystemUnderTest, underTest } from "../../properties/contracts/syst
 import { mongodbChecks } from "../../properties/systems/mongodb/checks.ts";
 import type { System } from "../../sim/kernel/system.ts";
 import { acceptKeys, type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";
-import { acceptAliases } from "../../sim/parts/settings/resolve-aliases.ts";
 import { mongodbDriver } from "../../sim/systems/mongodb/driver/driver.ts";
 import { settings } from "../../sim/systems/mongodb/settings.ts";
 import { mongodb as createSystem, type Options } from "../../sim/systems/mongodb/system.ts";
 
 const optionKeys: OptionKeys<Options> = {
   ...acceptKeys(settings),
-  ...acceptAliases("mongodb"),
   bugs: true,
   firstPrimary: true,
   indexes: { name: true, key: true, table: true },

@@ -4,14 +4,12 @@ import { type SystemUnderTest, underTest } from "../../properties/contracts/syst
 import { relationalChecks } from "../../properties/systems/relational/checks.ts";
 import type { System } from "../../sim/kernel/system.ts";
 import { acceptKeys, type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";
-import { acceptAliases } from "../../sim/parts/settings/resolve-aliases.ts";
 import { relationalDriver } from "../../sim/systems/relational/driver.ts";
 import { settings } from "../../sim/systems/relational/settings.ts";
 import { relational as createSystem, type Options } from "../../sim/systems/relational/system.ts";
 
 const optionKeys: OptionKeys<Options> = {
   ...acceptKeys(settings),
-  ...acceptAliases("relational"),
   bugs: true,
   firstPrimary: true,
   witnesses: true,

@@ -1,10 +1,7 @@
 import test from "ava";
-import {
-  getSettingValues,
-  type SystemUnderTest,
-} from "../../properties/contracts/system-checks.ts";
+import type { SystemUnderTest } from "../../properties/contracts/system-checks.ts";
+import { settingChanges } from "../../properties/generators/setting-changes.ts";
 import { getClientSettingDefinitions } from "../../sim/client/sdk.ts";
-import { ms, seconds } from "../../sim/kernel/time.ts";
 import { listAliases } from "../../sim/parts/settings/resolve-aliases.ts";
 import type { Settings } from "../../sim/parts/settings/setting.ts";
 import { settings as cassandraTable } from "../../sim/systems/cassandra/settings.ts";
@@ -14,6 +11,7 @@ import { settings as dynamodbTable } from "../../sim/systems/dynamodb/config.ts"
 import { settings as metadataTable } from "../../sim/systems/metadata-2015/settings.ts";
 import { settings as mongodbTable } from "../../sim/systems/mongodb/settings.ts";
 import { settings as relationalTable } from "../../sim/systems/relational/settings.ts";
+import { planCapacity } from "../capacity/plan/plan.ts";
 import leaderCrash from "../catalog/generated/leader-crash.generated.ts";
 import leaderElection from "../catalog/generated/leader-election.generated.ts";
 import {
@@ -21,9 +19,10 @@ import {
   resolveSettingNames,
   resolveVariation,
 } from "../engine/overrides/setting-names.ts";
-import { resolveClientSettings } from "../engine/runner/prepare/client-settings.ts";
-import { prepare } from "../engine/runner/prepare/prepare.ts";
 import { scenario } from "../engine/scenario.ts";
+import { simulate } from "../engine/testing/simulate.ts";
+import { validatedUnderTest } from "../engine/testing/validate-declarations.ts";
+import { runStudy } from "../study/study.ts";
 import { cassandra } from "./cassandra.ts";
 import { dns2025 } from "./dns-2025.ts";
 import { dynamo } from "./dynamo.ts";
@@ -71,7 +70,10 @@ function findOtherValue({
 
 for (const [scope, factory, table] of owners) {
   const create = factory as (options?: object) => SystemUnderTest;
-  test(`${factory.name}: an old name changes the same setting as the standard name [check]`, (t) => {
+  test(`${factory.name}: input translates an old name, and code rejects it [check]`, (t) => {
+    const owner = { cases: [{ system: create() }] };
+    // The models of the two outages are not part of the library.
+    const validatesOptions = databaseNames.some((name) => name === scope);
     for (const { old, standard, values } of listAliases(scope)) {
       t.false(old in table, old);
       const { text, value } = findOtherValue((table as Settings)[standard]!);
@@ -80,64 +82,65 @@ for (const [scope, factory, table] of owners) {
         settings.find(({ name }) => name === standard),
         { isDefault: false },
       );
-      const same = [
-        create({ [old]: value }),
-        create().with({ [old]: text }),
-        create().with({ [standard]: text }),
-      ];
-      for (const system of same)
-        t.is(JSON.stringify(system.settings), JSON.stringify(settings), old);
-      const message = new RegExp(`setting ${standard} is given twice`);
-      t.throws(() => create({ [old]: value, [standard]: value }), { message });
-      t.throws(() => create().with({ [standard]: text, [old]: text }), { message });
+      const changed = create().with(resolveSettingNames({ [old]: text }, owner));
+      t.is(JSON.stringify(changed.settings), JSON.stringify(settings), old);
+      t.throws(() => resolveSettingNames({ [standard]: text, [old]: text }, owner), {
+        message: new RegExp(`setting ${standard} is given twice`),
+      });
+      const message = new RegExp(`^unknown (option|setting) "${old}"`);
+      t.throws(() => create().with({ [old]: text }), { message });
+      if (validatesOptions) t.throws(() => create({ [old]: value }), { message });
       for (const each of values) {
-        for (const system of [create({ [old]: each.old }), create().with({ [old]: each.old })])
-          t.like(getSettingValues(system), { [old]: undefined, [standard]: each.standard });
+        for (const name of [old, standard])
+          t.deepEqual(resolveSettingNames({ [name]: each.old }, owner), {
+            [standard]: each.standard,
+          });
+        const invalid = { message: new RegExp(`^invalid .*"${each.old}".*: expected`) };
+        t.throws(() => create().with({ [standard]: each.old }), invalid);
+        if (validatesOptions) t.throws(() => create({ [standard]: each.old }), invalid);
       }
     }
   });
 }
 
-test("an old name of a client setting changes the same setting as the standard name", (t) => {
+test("input translates an old name of a client setting, and code rejects it", (t) => {
   for (const { old, standard } of listAliases("client")) {
     const system = old === "retryUnknown" ? cassandra() : dynamodb();
     const table = getClientSettingDefinitions(system.driver!.retries);
     const { text, value } = findOtherValue(table[standard]!);
-    const expected = { ...resolveClientSettings(system, {}, {}), [standard]: value };
-    t.deepEqual(resolveSettingNames({ [`client.${old}`]: text }, { cases: [{ system }] }), {
+    const owner = { cases: [{ system }] };
+    t.deepEqual(resolveSettingNames({ [`client.${old}`]: text }, owner), {
       [`client.${standard}`]: text,
     });
-    t.deepEqual(resolveClientSettings(system, { client: { [old]: value } }, {}), expected);
-    const spread = { ...resolveClientSettings(system, {}, {}), [old]: value };
-    t.deepEqual(resolveClientSettings(system, { client: spread }, {}), expected);
     t.throws(
-      () =>
-        resolveSettingNames(
-          { [`client.${old}`]: text, [`client.${standard}`]: text },
-          { cases: [{ system }] },
-        ),
-      {
-        message: /given twice/,
-      },
+      () => resolveSettingNames({ [`client.${old}`]: text, [`client.${standard}`]: text }, owner),
+      { message: /given twice/ },
     );
+    const client = { [old]: value };
+    const declare = (policy: object) => () =>
+      validatedUnderTest(system, system.checks, {
+        ...system.driver!,
+        retries: { retried: {}, ...policy },
+      });
+    for (const call of [
+      () => scenario({ ...leaderCrash, client }),
+      () => simulate(leaderCrash, { settings: { [`client.${old}`]: text } }),
+      declare({ settings: client }),
+      declare({ defaults: { [old]: { default: value, source: "mine" } } }),
+      declare({ sdks: { figures: { mine: client } } }),
+    ])
+      t.throws(call, { message: new RegExp(`^unknown (option|setting) "[w.]*.${old}"`) });
+    t.notThrows(declare(system.driver!.retries!));
   }
 });
 
-test("a user's driver may give its defaults under the old names", (t) => {
-  const given = <Value>(value: Value) => ({ default: value, source: "mine" });
-  const defaults = {
-    timeout: given(seconds(1)),
-    attempts: given(2),
-    retryBase: given(ms(7)),
-    retryUnknown: given("reads" as const),
-  };
-  const retries = { retried: {}, defaults, settings: { retryCap: ms(9) } };
-  const system = { ...dynamo(), driver: { ...dynamo().driver!, retries } };
-  t.like(resolveClientSettings(system, {}, {}), {
-    retryBaseDelay: ms(7),
-    retryOnUnknownOutcome: "reads",
-    maxBackoff: ms(9),
-  });
+test("the library's options reject an old name", async (t) => {
+  const settings = { detection: "2s" };
+  const message = /unknown setting "detection"/;
+  t.throws(() => simulate(leaderCrash, { settings }), { message });
+  t.throws(() => settingChanges(dynamodb(), { names: ["detection"] }), { message });
+  t.throws(() => planCapacity({ load: { rate: "9/s" }, settings }), { message });
+  await t.throwsAsync(runStudy(leaderCrash, { vary: { detection: ["1s", "2s"] } }), { message });
 });
 
 test("the settings have the terms of the papers and the real systems", (t) => {
@@ -187,19 +190,5 @@ test("a control, a path and a setting of a user's protocol keep their names", (t
   t.deepEqual(resolveSettingNames(changes, leaderElection), changes);
   t.deepEqual(resolveSettingNames({ detection: "2s" }, leaderCrash), {
     failureDetectionTimeout: "2s",
-  });
-});
-
-test("a later change replaces an earlier one under the other name", (t) => {
-  const system = dynamodb({ heartbeat: ms(100) }).with({ leaderHeartbeatInterval: "200ms" });
-  t.is(getSettingValues(system).leaderHeartbeatInterval, "200ms");
-  const source = scenario({
-    ...leaderCrash,
-    client: { retryBaseDelay: ms(1), retryCap: ms(2) },
-    cases: [{ system, client: { retryBase: ms(3), maxBackoff: ms(4) }, expect: [] }],
-  });
-  t.like(prepare(source, { seed: 1, changes: {} })[0]!.assembled.clientSettings, {
-    retryBaseDelay: ms(3),
-    maxBackoff: ms(4),
   });
 });

@@ -1,5 +1,5 @@
 import type { FailReason, RejectReason } from "../parts/requests/operation.ts";
-import type { AliasedClientSettings } from "./settings.ts";
+import type { ClientSettings } from "./settings.ts";
 
 /** Selects the backoff to use before the next attempt. */
 export type ErrorClass = "transient" | "throttling";
@@ -19,7 +19,7 @@ export interface RetryPolicy {
    * Overrides of the default backoff, attempt and quota settings. A scenario may override them
    * again.
    */
-  readonly settings?: Partial<AliasedClientSettings>;
+  readonly settings?: Partial<ClientSettings>;
   /** The defaults of the system's own driver. If omitted, clients have the AWS SDKs' defaults. */
   readonly defaults?: DriverDefaults;
   /** A retry carries the ID of its first attempt, so that the system can recognize it. */
@@ -35,9 +35,9 @@ export interface RetryPolicy {
   readonly sdks?: SdkPresets;
 }
 
-export type SourcedDefaults<Name extends keyof AliasedClientSettings> = {
+export type SourcedDefaults<Name extends keyof ClientSettings> = {
   readonly [Each in Name]: {
-    readonly default: NonNullable<AliasedClientSettings[Each]>;
+    readonly default: NonNullable<ClientSettings[Each]>;
     readonly source: string;
   };
 };
@@ -46,17 +46,17 @@ export type SourcedDefaults<Name extends keyof AliasedClientSettings> = {
  * A driver's default values, each with its source. Unless listed, there is no retry quota, no
  * jitter and no connection limit.
  */
-export type DriverDefaults = SourcedDefaults<"timeout" | "attempts"> &
-  (SourcedDefaults<"retryBaseDelay"> | SourcedDefaults<"retryBase">) &
-  (SourcedDefaults<"retryOnUnknownOutcome"> | SourcedDefaults<"retryUnknown">) &
-  Partial<SourcedDefaults<keyof AliasedClientSettings>>;
+export type DriverDefaults = SourcedDefaults<
+  "timeout" | "attempts" | "retryBaseDelay" | "retryOnUnknownOutcome"
+> &
+  Partial<SourcedDefaults<keyof ClientSettings>>;
 
 /** Published SDKs with different retry behavior. */
 export interface SdkPresets {
   /** The default SDK, which must be a key of `figures`. */
   readonly usual: string;
   /** Each SDK's overrides of the default settings. */
-  readonly figures: Readonly<Record<string, Partial<AliasedClientSettings>>>;
+  readonly figures: Readonly<Record<string, Partial<ClientSettings>>>;
   /** The product and versions that each key of `figures` stands for. */
   readonly versions?: Readonly<Record<string, string>>;
   /** The description of the `client.sdk` setting. */

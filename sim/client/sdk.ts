@@ -4,16 +4,9 @@
  */
 
 import { seconds } from "../kernel/time.ts";
-import { resolveAliases } from "../parts/settings/resolve-aliases.ts";
 import { choice, defaults, type Settings, SettingValueError } from "../parts/settings/setting.ts";
+import { type DriverDefaults, plainRetries, type RetryPolicy } from "./retry-policy.ts";
 import {
-  type DriverDefaults,
-  plainRetries,
-  type RetryPolicy,
-  type SourcedDefaults,
-} from "./retry-policy.ts";
-import {
-  type AliasedClientSettings,
   batchSettings,
   type ClientSettings,
   clientSettings,
@@ -33,7 +26,7 @@ export function getClientSettingDefinitions(policy: RetryPolicy = plainRetries):
   const { timeout, ...retrySettings } = settings;
   const { usual: defaultSdk, figures: settingsBySdk, meaning, source } = sdks;
   const sdk = choice({ default: defaultSdk, words: Object.keys(settingsBySdk), meaning, source });
-  const preset: Readonly<Record<string, unknown>> = mergeClientChanges(settingsBySdk[defaultSdk]);
+  const preset: Readonly<Record<string, unknown>> = { ...settingsBySdk[defaultSdk] };
   return Object.fromEntries(
     Object.entries({ timeout, sdk, ...retrySettings, ...modeSettings }).map(([name, each]) => [
       name,
@@ -60,11 +53,10 @@ const unlimitedWait = { connectionAcquisitionTimeout: seconds(0) };
  */
 export function applyClientChanges(
   settings: ClientSettings,
-  given: Partial<AliasedClientSettings> = {},
+  changes: Partial<ClientSettings> = {},
   policy = plainRetries,
   { usesSdkTimeout = false }: SdkOptions = {},
 ): ClientSettings {
-  const changes = mergeClientChanges(given);
   const { sdk } = changes;
   if (sdk === undefined) return { ...settings, ...changes };
   const sdkSetting = getClientSettingDefinitions(policy).sdk;
@@ -79,31 +71,19 @@ export function applyClientChanges(
       `invalid value "${sdk}" for setting client.sdk: expected ${parsed.expected}`,
     );
   }
-  const preset = mergeClientChanges(policy.sdks?.figures[sdk]);
+  const preset = policy.sdks?.figures[sdk] ?? {};
   const { retries } = settings;
   const timeout = (usesSdkTimeout ? preset.timeout : undefined) ?? settings.timeout;
   const retrySettings = { ...defaults(clientSettings), ...unlimitedWait, ...preset };
   return { ...settings, ...retrySettings, timeout, retries, ...changes };
 }
 
-/** Merges under the standard names. As in a spread, a later key replaces one under the other name. */
-export const mergeClientChanges = (
-  ...layers: readonly (Partial<AliasedClientSettings> | undefined)[]
-): Partial<ClientSettings> =>
-  Object.assign(
-    {},
-    ...layers
-      .flatMap((each) => Object.entries(each ?? {}))
-      .map(([name, value]) => resolveAliases("client", { [name]: value })),
-  );
-
 const noQuota = { default: 0, source: "this driver has no retry quota" };
 const noThrottling = "unused, because this system does not throttle";
 const common = { ...clientSettings, ...unknownOutcomeSettings };
 
 /** Returns the definitions of the client settings, with the driver's defaults and sources. */
-function defineDriverSettings(given: DriverDefaults): typeof common {
-  const own = resolveAliases<SourcedDefaults<"attempts" | "retryBaseDelay">>("client", given);
+function defineDriverSettings(own: DriverDefaults): typeof common {
   const overrides: Readonly<Record<string, object | undefined>> = {
     maxConnections: { default: 0, source: "assumption: a request never waits for a connection" },
     retries: { default: true, source: own.attempts.source },

@@ -1,7 +1,6 @@
 /** The client settings, each with its meaning, unit, default and source. */
 
 import { type Duration, ms, seconds } from "../kernel/time.ts";
-import type { WithAliases } from "../parts/settings/resolve-aliases.ts";
 import { choice, count, duration, onOff, type Values } from "../parts/settings/setting.ts";
 
 const jitters = ["full", "half", "none"] as const;
@@ -152,6 +151,3 @@ export type ClientSettings = Values<typeof clientSettings> & {
   /** The SDK whose retry settings are used. Absent if the system offers no choice of SDK. */
   readonly sdk?: string;
 };
-
-/** As `ClientSettings`, but also with the old names of settings. */
-export type AliasedClientSettings = WithAliases<"client", ClientSettings>;

@@ -65,7 +65,7 @@ for (const [subject, line, setting, before, after] of [
 
 test("a setting that the user chose has no opposite, even under its old name", async (t) => {
   for (const line of [
-    "--table small-gsi.json --rate 330/s --keys latest --duration 60s --set indexBacklogLeast=1000",
+    "--table small-gsi.json --rate 330/s --keys latest --duration 60s --set gsiMinQueueSize=1000",
     "--keys 1 --rate 100/s:30s,1900/s:1s,repeat --duration 10min --set partitionBurstDuration=1s",
   ])
     t.notRegex((await plan(t, line)).headline, /--set/);

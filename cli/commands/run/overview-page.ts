@@ -12,6 +12,7 @@ import { copyScenarioFile } from "../../../scenarios/scenario-file/copy.ts";
 import { readCatalogText } from "../../catalog/catalog-files.ts";
 import { readBuiltIndex } from "../../catalog/listed-scenario.ts";
 import { isFile } from "../../catalog/user-scenario/path.ts";
+import { readMetricNames } from "../../options/metric-names.ts";
 import { describeObstacle, isEmptyFile } from "../../run-store/existing-files.ts";
 import { type StagedFolder, writeOutput } from "../../run-store/output-folder.ts";
 import { isOverviewPlayground } from "../../run-store/output-markers.ts";
@@ -65,8 +66,9 @@ export async function writeOverviewPage(
     const source = run.source && { ...run.source, playground: link };
     return { ...run, source, playground: addControlValues(link, source?.parameters.changes ?? {}) };
   });
+  const metrics = readMetricNames(requests[0]!.flags.metrics, ...runs.map((run) => run.result));
   const page = appendNote(
-    renderOverview(linked, replay, requests[0]!.flags.metrics, simulator),
+    renderOverview(linked, replay, metrics, simulator),
     describeMovedInputs(io.directory, inputs),
   );
   if (isAlone) return writePage(io, files, page);

@@ -3,7 +3,6 @@
 import { createBriefScorecard } from "../../../properties/outcome/run-scorecard.ts";
 import { listAnswerNotes, summarizeAnswer } from "../../../properties/outcome/run-summary.ts";
 import { formatRunSetup } from "../../../properties/outcome/setup-line.ts";
-import { createNameResolver } from "../../../properties/results/check-aliases.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
 import { listRunNotes } from "../../../reports/summary/case-notes.ts";
 import { summarizeChecks } from "../../../reports/summary/check-summary.ts";
@@ -12,6 +11,7 @@ import {
   listExpectationNotes,
   listRunExpectations,
 } from "../../../reports/summary/run-expectations.ts";
+import { readMetricNames } from "../../options/metric-names.ts";
 import type { Io } from "../../terminal/io.ts";
 import { renderLayout } from "../../terminal/layout.ts";
 import { createPaint, getOutputWidth, renderParagraph } from "../../terminal/terminal.ts";
@@ -27,7 +27,7 @@ export function renderScenarioAnswer(io: Io, result: RunResult, flags: RunFlags)
     answer: summarizeAnswer(result),
     tables: [
       { expectations: listRunExpectations(result) },
-      createBriefScorecard(result, flags.metrics),
+      createBriefScorecard(result, readMetricNames(flags.metrics, result)),
     ],
     lines: [
       ...listSetupLine(formatRunSetup(result, "brief")),
@@ -47,9 +47,9 @@ export function renderOverviewNotes(
 ): string {
   if (results.length === 0) return "";
   const cases = results.flatMap((each) => each.cases);
-  const missing = metrics
-    ?.map(createNameResolver(cases))
-    .filter((name) => !cases.some((each) => name in each.measures));
+  const missing = readMetricNames(metrics, ...results)?.filter(
+    (name) => !cases.some((each) => name in each.measures),
+  );
   return [
     ...formatRequestedMetrics({ cases }, missing).map((field) => field.join(": ")),
     ...(verbose || results.some((each) => each.verdict !== "holds")

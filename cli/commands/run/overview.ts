@@ -9,7 +9,7 @@ import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
 import { toFileNamePart } from "../../catalog/user-scenario/path.ts";
 import { relativeUrl } from "../../files/folders.ts";
 import { listTargetArgs } from "../../options/capacity-targets.ts";
-import { rejectUnknownMetrics } from "../../options/metric-names.ts";
+import { listMetricNames, rejectUnknownMetrics } from "../../options/metric-names.ts";
 import { type ExitCode, exitCode } from "../../process/exit-code.ts";
 import {
   chooseTempFolder,
@@ -27,7 +27,7 @@ import { printable, printableJson } from "../../terminal/printable.ts";
 import { createPaint, renderVerdict } from "../../terminal/terminal.ts";
 import { updateStoreIndex } from "../stored/store-index.ts";
 import { renderOverviewNotes, renderScenarioAnswer } from "./overview-text.ts";
-import { announceRun, listMetricNames } from "./run-once.ts";
+import { announceRun } from "./run-once.ts";
 import { formatRunCommand, type RunFlags, type RunRequest } from "./run-request.ts";
 import { runScenarios, type ScenarioRun } from "./scenario-tasks.ts";
 import { chooseFolderFor, commitRun } from "./store-run.ts";

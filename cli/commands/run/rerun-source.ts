@@ -4,6 +4,7 @@ import { hasTargets } from "../../../properties/results/capacity-result.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
 import { labLimits } from "../../../reports/browser/lab-protocol.ts";
 import { splitSystemSuffix } from "../../catalog/system-suffix.ts";
+import { readMetricNames } from "../../options/metric-names.ts";
 import type { RerunSource } from "./overview-rerun.ts";
 import type { RunRequest } from "./run-request.ts";
 
@@ -25,7 +26,7 @@ export function createRerunSource(
     parameters,
     file: file?.content ?? { name, text, tables: [] },
     catalog: topic && { topic, claims, metrics },
-    metrics: flags.metrics,
+    metrics: readMetricNames(flags.metrics, result),
   };
 }
 

@@ -14,7 +14,6 @@ import {
 } from "../../../properties/outcome/outcome.ts";
 import type { Bills, CaseBill } from "../../../properties/results/bills.ts";
 import { hasTargets } from "../../../properties/results/capacity-result.ts";
-import { createNameResolver } from "../../../properties/results/check-aliases.ts";
 import { applyDisplayNames } from "../../../properties/results/display-names.ts";
 import { getCaseLabel } from "../../../properties/results/lead.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
@@ -34,7 +33,11 @@ import {
 } from "../../../sim/parts/text/number-text.ts";
 import { isFile } from "../../catalog/user-scenario/path.ts";
 import { scratchFile } from "../../files/scratch-file.ts";
-import { rejectUnknownMetrics } from "../../options/metric-names.ts";
+import {
+  listMetricNames,
+  readMetricNames,
+  rejectUnknownMetrics,
+} from "../../options/metric-names.ts";
 import { hasCapacityAnswer, isAboutTable, planCases } from "../../options/workload/file-plan.ts";
 import { describeSkippedLines, renderLogSummary } from "../../options/workload/workload-lines.ts";
 import { getLogParseStats } from "../../options/workload-input.ts";
@@ -279,7 +282,7 @@ function renderSummary(
   const isDetail = !flags.quiet && answer !== "" && result.capacity?.caseName !== undefined;
   const verdict = (isDetail ? "" : answer) + verdictLine(result, paint);
   const metrics = [
-    ...formatRequestedMetrics(result, flags.metrics),
+    ...formatRequestedMetrics(result, readMetricNames(flags.metrics, result)),
     ...describeUnscannedBytes(request),
   ];
   if (flags.quiet) {
@@ -321,9 +324,6 @@ function renderSummary(
   return `${isDetail ? `${answer}\n` : ""}${fields}${controls}${report}${outcome}${verdict}replay: ${printable(result.replay)}\n`;
 }
 
-export const listMetricNames = (results: readonly RunResult[]): readonly string[] =>
-  results.flatMap(({ cases }) => cases.flatMap(({ measures }) => Object.keys(measures)));
-
 /**
  * Formats the metrics requested with `--metrics`. With several cases, each case that has the metric
  * gets its own line.
@@ -333,7 +333,7 @@ export function formatRequestedMetrics(
   names: readonly string[] = [],
 ): readonly (readonly [name: string, value: string])[] {
   const { cases } = result;
-  return names.map(createNameResolver(cases)).flatMap((name) => {
+  return names.flatMap((name) => {
     const matchingCases = cases.filter((each) => Object.hasOwn(each.measures, name));
     const absence = findMetricRecord(name)?.isZeroIfAbsent ? "none" : "not measured";
     if (matchingCases.length === 0) return [[name, `${absence} in this run`]];

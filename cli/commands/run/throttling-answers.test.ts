@@ -119,7 +119,7 @@ client: { timeout: 5s }
 faults:
   - { at: 1s, crash: leader, for: 1s }
   - { at: 8s, crash: routers, until: 10s }
-settings: { handOver: false, capacityUpdateDelay: 1s, maxTtlDeletionDelay: 2s, ttlScanInterval: 1s }`;
+settings: { leadershipTransfer: false, capacityUpdateDelay: 1s, maxTtlDeletionDelay: 2s, ttlScanInterval: 1s }`;
   const out = await print(t, file, "run", 93025);
   t.regex(
     out,
@@ -138,7 +138,7 @@ duration: 24s
 faults:
   - { at: 2s, clock-jump: leader, by: -3s }
   - { at: 13s, priorities: [ us-west-2, us-east-1 ] }
-settings: { handOver: false }`;
+settings: { leadershipTransfer: false }`;
   const out = await print(t, fixedTopology + file, "run", 93035);
   t.regex(out, /outcome: ▲ Requests waited up to 353 ms;/);
 });

@@ -4,7 +4,7 @@ import { toStandardMetric } from "../../../properties/results/metric-aliases.ts"
 import type { RunEvidence, SettingUsed } from "../../../properties/results/run-result.ts";
 import type { SeedEvidence } from "../../../properties/results/study-result.ts";
 import type { UncheckedExpectation } from "../../../properties/results/verdict.ts";
-import { findAliasScope, resolveAliases } from "../../../sim/parts/settings/resolve-aliases.ts";
+import { findAliasScope, resolveAlias } from "../../../sim/parts/settings/resolve-aliases.ts";
 import { migrateCheckName } from "../stored-names.ts";
 
 type ByName<Value> = Readonly<Record<string, Value>>;
@@ -70,8 +70,8 @@ export const renameEvidence =
 /** @param system the name of a system, or of a column such as "postgres:on" */
 export function renameSetting(system: string, name: string, value = "") {
   const scope = findAliasScope(system.split(":")[0]!);
-  const [standard] = Object.entries(resolveAliases(scope, { [name]: value }));
-  return { name: standard![0], value: standard![1] };
+  const standard = resolveAlias(scope, name, value);
+  return { name: standard[0], value: standard[1] };
 }
 
 interface StoredSetting extends SettingUsed {

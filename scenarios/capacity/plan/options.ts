@@ -9,7 +9,6 @@ import {
 } from "../../../sim/client/workload/workload.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import type { OptionKeys } from "../../../sim/parts/settings/options.ts";
-import { resolveAliases } from "../../../sim/parts/settings/resolve-aliases.ts";
 import { configure } from "../../../sim/systems/dynamodb/config.ts";
 import { parseDynamoDbSettings } from "../../../sim/systems/dynamodb/settings.ts";
 import type { Demand } from "../../engine/case-demand.ts";
@@ -142,7 +141,7 @@ const mergedDemands = new WeakMap<Demand, ReturnType<typeof mergeGroups>>();
  */
 export function resolveInput(described: Partial<DescribedTable>, options: CaseOptions): PlanInput {
   const { load = {}, metrics, workload: given, scale = 1, demand } = options;
-  const changes = resolveAliases("dynamodb", options.settings);
+  const changes = options.settings ?? {};
   const table = { ...defaultTable, ...described };
   const flags = parseWorkloadFlags(load).load;
   validateSources(flags, { metrics, workload: given, scale });

@@ -11,7 +11,6 @@ import { monitorInvariants } from "../../../properties/recorders/invariant-monit
 import { InvariantViolation } from "../../../sim/kernel/assert.ts";
 import { createSimulation, type Simulation } from "../../../sim/kernel/simulation.ts";
 import { at, type Duration, type SimTime, seconds } from "../../../sim/kernel/time.ts";
-import { findBreakReason } from "../expectation.ts";
 import { collectSystemMetrics, measureCase } from "../runner/evaluate/run-metrics.ts";
 import { selectInvariants } from "../runner/evaluate/select-checks.ts";
 import { type PreparedCase, prepare } from "../runner/prepare/prepare.ts";
@@ -53,7 +52,7 @@ export function runReproduction(
   const loadEnds = at(assembled.phases.loadEnds) as SimTime;
   const recorders = postRunCheck?.kind === "figure" ? (checks.recorders?.(loadEnds) ?? []) : [];
   const invariants = selectInvariants(assembled).filter(
-    ({ name }) => findBreakReason(chosen, name) === undefined,
+    ({ name }) => chosen.breaksInvariants?.[name] === undefined,
   );
   const monitor = monitorInvariants(invariants);
   const coverageRecorder = coverage

@@ -11,7 +11,6 @@ import {
 import { oneIn, pick } from "../../../properties/generators/draw.ts";
 import { computeHealDeadline } from "../../../properties/generators/fault-schedule.ts";
 import type { MessageFaultForm } from "../../../properties/generators/message-faults.ts";
-import { mergeClientChanges } from "../../../sim/client/sdk.ts";
 import { type OpenArrivals, poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { createMix } from "../../../sim/client/workload/mix.ts";
@@ -147,7 +146,7 @@ function createCaseGenerator(template: Template, chosen: Case): RunGenerator {
           workload: vary(tenant.workload),
         }),
       ),
-      client: mergeClientChanges(client, chosen.client),
+      client: { ...client, ...chosen.client },
       randomFaults: {
         ...randomFaults,
         intensity: 1,

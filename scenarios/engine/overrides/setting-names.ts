@@ -5,8 +5,9 @@
 
 import type { Variation } from "../../../properties/results/study-result.ts";
 import type { System } from "../../../sim/kernel/system.ts";
-import { findAliasScope, resolveAliases } from "../../../sim/parts/settings/resolve-aliases.ts";
+import { findAliasScope, resolveAlias } from "../../../sim/parts/settings/resolve-aliases.ts";
 import { hasName } from "../../../sim/parts/settings/setting.ts";
+import type { Control } from "./controls.ts";
 import type { ScenarioOrigin } from "./variants.ts";
 
 type Changes = Readonly<Record<string, string>>;
@@ -24,8 +25,8 @@ const hasSetting = ({ settings }: NamedSystem, name: string): boolean =>
 
 /** Returns the standard name and value of one setting. An unknown name is unchanged. */
 export function resolveSetting(system: NamedSystem, name: string, value: string): [string, string] {
-  const resolved = Object.entries(resolveAliases(findAliasScope(system.name), { [name]: value }));
-  return resolved[0]![0] !== name && hasSetting(system, name) ? [name, value] : resolved[0]!;
+  const resolved = resolveAlias(findAliasScope(system.name), name, value);
+  return resolved[0] !== name && hasSetting(system, name) ? [name, value] : resolved;
 }
 
 export const resolveSettingName = (system: NamedSystem, name: string): string =>
@@ -33,14 +34,27 @@ export const resolveSettingName = (system: NamedSystem, name: string): string =>
 
 /** Lists what a change means in each system that has the setting, or else the change itself. */
 function listMeanings(owners: readonly SettingOwner[], name: string, value: string) {
-  const isControl = owners.some(({ file }) => file?.controls?.some((each) => each.name === name));
-  const systems = isControl ? [] : owners.flatMap(({ cases }) => cases.map(({ system }) => system));
-  const meanings = systems
-    .map((system) => ({ system, change: resolveSetting(system, name, value) }))
-    .filter(({ system, change }) => change[0] !== name || hasSetting(system, name))
+  const cases = owners.flatMap((each) => each.cases);
+  const control = owners.flatMap(({ file }) => file?.controls ?? []).find((it) => it.name === name);
+  if (control !== undefined) {
+    const isWord = control.choices.some(({ word }) => word === value);
+    return new Map([[name, isWord ? value : resolveControlValue(cases, control, value)]]);
+  }
+  const meanings = cases
+    .map(({ system }) => ({ system, change: resolveSetting(system, name, value) }))
+    .filter(
+      ({ system, change }) => change[0] !== name || change[1] !== value || hasSetting(system, name),
+    )
     .map(({ change }) => change);
   return new Map(meanings.length > 0 ? meanings : [[name, value]]);
 }
+
+/** Returns the standard value of the setting that a control changes. */
+export const resolveControlValue = (
+  cases: SettingOwner["cases"],
+  { targets }: Pick<Control, "targets">,
+  value: string,
+): string => [...listMeanings([{ cases }], targets[0]?.setting ?? "", value).values()][0]!;
 
 /** Returns the standard name of a setting in the first of the cases that has it. */
 export const findSettingName = (cases: SettingOwner["cases"], name: string): string =>

@@ -1,7 +1,6 @@
 /** Combines the results of a run's cases into its verdict and answer. */
 
-import { createNameResolver } from "../../../properties/results/check-aliases.ts";
-import type { CaseResult, RunRecording } from "../../../properties/results/run-result.ts";
+import type { RunRecording } from "../../../properties/results/run-result.ts";
 import { worstVerdict } from "../../../properties/results/verdict.ts";
 import { combineFingerprints } from "../../../sim/kernel/trace/fingerprint.ts";
 import { classifySetup } from "../overrides/setup-rule.ts";
@@ -45,7 +44,7 @@ export function buildResult(
     virtualTime: results.reduce((max, { virtualTime }) => Math.max(max, virtualTime), 0),
     replay: formatReplayCommand(scenario.name, seed, changes),
     ...describeOverrides(changes),
-    ...listClaimMetrics(scenario, results),
+    ...listClaimMetrics(scenario),
     ...(lead && { lead }),
     cases: results,
   };
@@ -67,11 +66,10 @@ function describeOverrides(
  * Lists the distinct names of the metrics that are printed for the scenario's claims, which are the
  * statements that it demonstrates.
  */
-function listClaimMetrics(
-  { figures: metricsByClaim = {} }: Scenario,
-  cases: readonly CaseResult[],
-): Pick<RunRecording["result"], "figures"> {
-  const names = [...new Set(Object.values(metricsByClaim).flat().map(createNameResolver(cases)))];
+function listClaimMetrics({
+  figures: metricsByClaim = {},
+}: Scenario): Pick<RunRecording["result"], "figures"> {
+  const names = [...new Set(Object.values(metricsByClaim).flat())];
   return names.length === 0 ? {} : { figures: names };
 }
 

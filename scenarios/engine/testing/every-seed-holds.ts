@@ -92,7 +92,7 @@ function listPoints(
   options: SeedOptions,
 ): readonly SeedPoint<SeedOptions>[] {
   const { bug: _, ...rest } = options;
-  const fixed = collectSettings(scenario, options);
+  const fixed = collectSettings(options);
   const edit = syncFileEditors.get(scenario);
   const variants = listVariants(getFileVariation(scenario.file, fixed));
   const listEdits = ({ values }: Variant) => selectPaths({ ...fixed, ...values }, scenario.file);
@@ -119,7 +119,7 @@ export function checkSeed(
 ): SimulationResult {
   const { shrinkBudget: budget = defaultShrinkBudget, seeds: _, ...runOptions } = options;
   validateShrinkBudget(budget);
-  const changes = collectSettings(source, options);
+  const changes = collectSettings(options);
   const resolved = applySetupRule(resolveScenario(source, { seed, changes }), changes);
   const result = simulateQuietly(resolved, { ...runOptions, seed });
   const scenario = applyRandomFaultOption(resolved, options);
@@ -137,7 +137,7 @@ export function checkSeed(
 /** The replay lines are one for a test, and a shell command or a scenario file. */
 function formatReplay(scenario: Scenario, seed: number, options: SeedOptions) {
   const { randomFaults } = options;
-  const changes = collectSettings(scenario, options);
+  const changes = collectSettings(options);
   const { bug, ...settings } = changes;
   const optionTexts = [
     `seeds: [${seed}]`,

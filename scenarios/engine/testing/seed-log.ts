@@ -63,7 +63,7 @@ export class SeedLog<Options extends SimulateOptions> {
   watch(point: SeedPoint<Options>): (run: CheckedSeed) => void {
     return ({ scenario, result, hasFailed, record }) => {
       const { seed } = result;
-      const values = { seed, ...collectSettings(scenario, point.options) };
+      const values = { seed, ...collectSettings(point.options) };
       const id = this.seeds.push({ seed, point, hasFailed, record }) - 1;
       if (!hasFailed) skipFaultGuards(result);
       this.runs.add(id, createRunRecord({ scenario, result, values }), seed, point.variant);

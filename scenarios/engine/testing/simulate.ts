@@ -1,6 +1,5 @@
 import type { RunRecording, SimulationResult } from "../../../properties/results/run-result.ts";
 import { type OptionKeys, validateOptions } from "../../../sim/parts/settings/options.ts";
-import { resolveSettingNames } from "../overrides/setting-names.ts";
 import { applySetupRule } from "../overrides/setup-rule.ts";
 import { underRandomFaults } from "../overrides/under-random-faults.ts";
 import { type RunOptions, runWithObservers } from "../run.ts";
@@ -79,7 +78,7 @@ function run(
   validateOptions("simulate", options, { seed: true, ...simulationKeys });
   const { seed = scenario.file?.seed ?? 1, check = false, maxEvents } = options;
   if (typeof check === "object") throw new RangeError(`check is a boolean: ${ownCheckAdvice}`);
-  const settings = collectSettings(scenario, options);
+  const settings = collectSettings(options);
   return runWithObservers(
     applySetupRule(applyRandomFaultOption(scenario, options), settings),
     {
@@ -94,12 +93,11 @@ function run(
   ).recording;
 }
 
-/** Returns the setting overrides under their standard names, including the bug. */
-export function collectSettings(
-  scenario: Scenario,
-  { settings: given = {}, bug }: SimulateOptions,
-): Readonly<Record<string, string>> {
-  const settings = resolveSettingNames(given, scenario);
+/** Returns the setting overrides, including the bug. */
+export function collectSettings({
+  settings = {},
+  bug,
+}: SimulateOptions): Readonly<Record<string, string>> {
   if (bug === undefined) return settings;
   if ((settings.bug ?? bug) === bug) return { ...settings, bug };
   throw new RangeError(

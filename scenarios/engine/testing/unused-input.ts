@@ -6,7 +6,6 @@ import type {
   IdenticalRun,
   RunResult,
 } from "../../../properties/results/run-result.ts";
-import { resolveSettingNames } from "../overrides/setting-names.ts";
 import { isPath, rejectVariation } from "../overrides/variants.ts";
 import type { Scenario } from "../scenario.ts";
 
@@ -68,14 +67,10 @@ export function rejectFileVariation(
   scenario: Scenario,
   settings?: Readonly<Record<string, string>>,
 ): void {
-  rejectVariation(
-    scenario.file,
-    resolveSettingNames(settings ?? {}, scenario),
-    call,
-    (name, value) =>
-      settings && !isPath(name)
-        ? `${searchAdvice}, or choose a value with settings: ${JSON.stringify({ [name]: value })}`
-        : `${searchAdvice}, or remove vary`,
+  rejectVariation(scenario.file, settings ?? {}, call, (name, value) =>
+    settings && !isPath(name)
+      ? `${searchAdvice}, or choose a value with settings: ${JSON.stringify({ [name]: value })}`
+      : `${searchAdvice}, or remove vary`,
   );
 }
 

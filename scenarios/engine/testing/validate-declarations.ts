@@ -14,6 +14,7 @@ import type { System } from "../../../sim/kernel/system.ts";
 import { type Placement, place } from "../../../sim/kernel/topology.ts";
 import { type OptionKeys, validateOptions } from "../../../sim/parts/settings/options.ts";
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
+import { clientKeys } from "../scenario-keys.ts";
 
 export const guaranteeKeys: OptionKeys<Guarantee> = {
   kind: true,
@@ -90,7 +91,25 @@ export const driverKeys: OptionKeys<Driver> = {
   unconditionalWrites: true,
   reportsOutcomes: true,
   readPreference: true,
-  retries: true,
+  retries: {
+    retried: true,
+    rethrown: true,
+    settings: clientKeys,
+    defaults: Object.fromEntries(Object.keys(clientKeys).map((name) => [name, true])) as Record<
+      keyof typeof clientKeys,
+      true
+    >,
+    identifiesRetries: true,
+    batches: true,
+    cancelled: true,
+    sdks: {
+      usual: true,
+      figures: (bySdk) => Object.fromEntries(Object.keys(bySdk).map((sdk) => [sdk, clientKeys])),
+      versions: true,
+      meaning: true,
+      source: true,
+    },
+  },
 };
 
 /** Attaches checks and a client driver to a protocol. Both are preserved when its settings change. */

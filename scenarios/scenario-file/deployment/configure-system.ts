@@ -4,7 +4,7 @@ import {
   getSettingValues,
   type SystemUnderTest,
 } from "../../../properties/contracts/system-checks.ts";
-import type { AliasedClientSettings } from "../../../sim/client/settings.ts";
+import type { ClientSettings } from "../../../sim/client/settings.ts";
 import type { Plan, Zone } from "../../../sim/kernel/system.ts";
 import { SettingValueError } from "../../../sim/parts/settings/setting.ts";
 import { resolveClientOverrides } from "../../engine/runner/prepare/client-settings.ts";
@@ -18,7 +18,7 @@ import type { FileSystem } from "./systems.ts";
 export interface ConfiguredSystem {
   readonly file: FileSystem;
   readonly system: SystemUnderTest;
-  readonly client: Partial<AliasedClientSettings> | undefined;
+  readonly client: Partial<ClientSettings> | undefined;
   readonly level: ConsistencyLevel | undefined;
   readonly assignments: readonly Assignment[];
   /** Set if a default gave way to the file's nodes. */

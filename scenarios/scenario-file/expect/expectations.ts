@@ -13,6 +13,7 @@ import { outageAtMost } from "../../../properties/checks/histories/outage-at-mos
 import { writesResume } from "../../../properties/checks/histories/writes-resume.ts";
 import { matrixFaultKinds } from "../../../properties/fault-matrix/matrix-types.ts";
 import { toStandardCheck } from "../../../properties/results/check-aliases.ts";
+import { misleadingNames, toStandardMetric } from "../../../properties/results/metric-aliases.ts";
 import { throttlingErrorsAreCorrect } from "../../../properties/systems/dynamodb/histories/throttling-errors-are-correct.ts";
 import type { System } from "../../../sim/kernel/system.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
@@ -145,7 +146,9 @@ function readBounds(fields: ExpectFields, context: ExpectContext): readonly File
     writesResumeWithin &&
       forEverySystem(writesResumeWithin, readWritesResume(writesResumeWithin, context.faultStart!)),
     throttlingErrors && forDynamoDbOnly(throttlingErrors, readThrottlingErrors(throttlingErrors)),
-    ...listMetricEntries(metrics).map((each) => readMetricBounds(each, context)),
+    ...listMetricEntries(metrics).map((each) =>
+      readMetricBounds(each, context, readMetricName(each)),
+    ),
     ...(events?.entries("a mapping such as {election-won: 2}") ?? []).map(readEventCount),
   ].filter((each) => each !== undefined);
 }
@@ -168,6 +171,16 @@ function listMetricEntries(metrics: Entry | undefined): readonly Entry[] {
   return entries.flatMap((each) =>
     Array.isArray(each.value) ? each.oneOrMore("bounds", maxChecks) : each,
   );
+}
+
+function readMetricName(entry: Entry): string {
+  const name = toStandardMetric(entry.key);
+  if (misleadingNames.includes(entry.key.split(".").at(-1)!))
+    entry.fail(
+      `${entry.key} is measured after the consumers have had time to catch up: limit streamLagMax for a slow consumer, or ${name} for a stuck one`,
+      "key",
+    );
+  return name;
 }
 
 const readWritesResume = (entry: Entry, faultStart: Duration): Expectation =>

@@ -20,7 +20,6 @@ import {
 } from "../../../properties/metrics/metric-labels.ts";
 import { findMeasure, hasMetric, toBaseUnit } from "../../../properties/metrics/metric-values.ts";
 import type { Measures } from "../../../properties/results/measure.ts";
-import { misleadingNames, toStandardMetric } from "../../../properties/results/metric-aliases.ts";
 import {
   explainUnusedPrefix,
   isReplicaMetric,
@@ -65,16 +64,12 @@ export interface BoundsContext {
   readonly source?: string | undefined;
 }
 
+/** @param key the name of the metric */
 export function readMetricBounds(
   entry: Entry,
   { earlierCases = [], tenants = [], ...file }: BoundsContext = {},
+  key = entry.key,
 ): FileExpectation & { readonly check: MetricCheck } {
-  const key = toStandardMetric(entry.key);
-  if (misleadingNames.includes(entry.key.split(".").at(-1)!))
-    entry.fail(
-      `${entry.key} is measured after the consumers have had time to catch up: limit streamLagMax for a slow consumer, or ${key} for a stuck one`,
-      "key",
-    );
   const [prefix, name] = splitMetricName(key);
   const metric =
     findBoundedMetric(name) ??

@@ -2,7 +2,6 @@
 
 import { findMetricRecord } from "../../../properties/metrics/metric-labels.ts";
 import { capitalize } from "../../../properties/outcome/findings.ts";
-import { toStandardMetric } from "../../../properties/results/metric-aliases.ts";
 import {
   type MetricRecord,
   needs,
@@ -45,8 +44,7 @@ export const errorCountPattern =
   "^(rejectedWith|failedWith|failedWithout(?=Response$)|throttled(?=Table|Index)|refused(?!ByIndex)|unanswered)[A-Z][A-Za-z]*$";
 
 /** Finds a listed metric, or else the count of an error. */
-export function findBoundedMetric(given: string): MetricRecord | undefined {
-  const name = toStandardMetric(given);
+export function findBoundedMetric(name: string): MetricRecord | undefined {
   if (Object.hasOwn(boundedMetrics, name)) return boundedMetrics[name];
   const record = findMetricRecord(name);
   if (record === undefined || !new RegExp(errorCountPattern).test(name)) return undefined;

@@ -24,7 +24,7 @@ for (const [situation, systems, rest] of [
   [
     "after a node joins",
     "cassandra:ONE, dynamo",
-    "settings: { joining: 1 }\ntopology: { zones: { a: 2, b: 2, c: 2 } }",
+    "settings: { joiningNodes: 1 }\ntopology: { zones: { a: 2, b: 2, c: 2 } }",
   ],
 ] as const) {
   test(`reads find the initial items ${situation} [check]`, async (t) => {

@@ -10,7 +10,7 @@ test("Dynamo's timeouts follow the distance, unless the file sets them", async (
   const distant = "topology: { roundTrip: { a/c: 140ms } }";
   t.is(await getPatience(""), "50ms");
   t.is(await getPatience(distant), "308ms");
-  t.is(await getPatience(`${distant}\nsettings: { patience: 70ms }`), "70ms");
+  t.is(await getPatience(`${distant}\nsettings: { peerTimeout: 70ms }`), "70ms");
 });
 
 test("Dynamo does not consider a healthy, distant node failed [slow]", async (t) => {

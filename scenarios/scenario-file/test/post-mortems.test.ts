@@ -107,7 +107,9 @@ for (const [action, verb] of [
 }
 
 test("the output names the nodes that a setting makes join", async (t) => {
-  const { rows } = await run(ring("", "cassandra:QUORUM", "joining: 1, auto_bootstrap: false"));
+  const { rows } = await run(
+    ring("", "cassandra:QUORUM", "joiningNodes: 1, auto_bootstrap: false"),
+  );
   t.regex(rows.membership!, /^storage-c-2 joined without streaming at 5/);
 });
 
@@ -247,7 +249,7 @@ test("a step that cannot be modeled is rejected", async (t) => {
       ring("{ at: 1s, join: [storage-a-2, storage-b-2], every: 20s }"),
       /starts at 21s, but the workload ends/,
     ],
-    [ring(join, "cassandra", "joining: 1"), /settings cannot schedule others/],
+    [ring(join, "cassandra", "joiningNodes: 1"), /settings cannot schedule others/],
     [
       `systems: [cassandra]\nfaults: [{ at: 1s, remove: storage-a }]`,
       /fewer nodes than the 3 replicas/,

@@ -149,12 +149,15 @@ test("a replication factor may exceed a data center's nodes, and levels count th
 test("an invalid replication setting is rejected with its cause", (t) => {
   const { zones } = createTopology(3, 2);
   for (const [texts, message] of [
-    [{ replication: "a:3,b:0" }, /such as dc1:3,dc2:2/],
-    [{ replication: "a:3,bb:2" }, /unknown data center "bb"/],
-    [{ replication: "a:3" }, /data center b has no replication factor/],
-    [{ replication: "a:3,a:2" }, /listed twice/],
-    [{ replication: "a:3,b:2", zoneMapping: "racks" }, /zoneMapping must be data-centers/],
-    [{ replication: "a:3,b:2", joining: "1" }, /at least 2 storage machines/],
+    [{ dataCenterReplication: "a:3,b:0" }, /such as dc1:3,dc2:2/],
+    [{ dataCenterReplication: "a:3,bb:2" }, /unknown data center "bb"/],
+    [{ dataCenterReplication: "a:3" }, /data center b has no replication factor/],
+    [{ dataCenterReplication: "a:3,a:2" }, /listed twice/],
+    [
+      { dataCenterReplication: "a:3,b:2", zoneMapping: "racks" },
+      /zoneMapping must be data-centers/,
+    ],
+    [{ dataCenterReplication: "a:3,b:2", joiningNodes: "1" }, /at least 2 storage machines/],
   ] as const) {
     t.throws(
       () =>

@@ -1,16 +1,14 @@
 /** The keys that the options of `dynamodb()` and `fleet()` may have. */
 
 import { acceptKeys, type OptionKeys, timeRule } from "../../../sim/parts/settings/options.ts";
-import { acceptAliases } from "../../../sim/parts/settings/resolve-aliases.ts";
-import { type AliasedConfig, configure, settings } from "../../../sim/systems/dynamodb/config.ts";
+import { type Config, configure, settings } from "../../../sim/systems/dynamodb/config.ts";
 import type { FleetOptions } from "../../../sim/systems/dynamodb/fleet.ts";
 import type { DynamoOptions } from "../../../sim/systems/dynamodb/system.ts";
 import type { Capacity, TableSpec } from "../../../sim/systems/dynamodb/tables.ts";
 import { readerKeys } from "../../engine/described-table.ts";
 
-const configKeys: OptionKeys<AliasedConfig> = {
+const configKeys: OptionKeys<Config> = {
   ...acceptKeys({ ...configure(), ...settings }),
-  ...acceptAliases("dynamodb"),
   applyDelay: timeRule,
 };
 

@@ -37,10 +37,22 @@ type SelectKeys = (value: Readonly<Record<string, unknown>>) => object | undefin
 
 export const timeRule: unique symbol = Symbol("time");
 
-/** Accepts every key of a table, such as a system's settings. */
+/** A setting whose value is the same string in code as in a file. */
+interface TextSetting {
+  readonly default: string;
+  parse(text: string): { readonly value: unknown } | { readonly expected: string };
+}
+
+const isTextSetting = (entry: unknown): entry is TextSetting =>
+  typeof Object(entry).default === "string" && typeof Object(entry).parse === "function";
+
+const selectRule = (entry: unknown) =>
+  Object(entry).unit === "time" ? timeRule : isTextSetting(entry) ? entry : true;
+
+/** Accepts every key of a table, such as a system's settings. A text must be valid for its setting. */
 export const acceptKeys = <Table extends object>(table: Table) =>
   Object.fromEntries(
-    Object.entries(table).map(([key, entry]) => [key, entry?.unit === "time" ? timeRule : true]),
+    Object.entries(table).map(([key, entry]) => [key, selectRule(entry)]),
   ) as Record<keyof Table, true | typeof timeRule>;
 
 /**
@@ -74,6 +86,7 @@ function validateKeys(caller: string, path: string, options: object, keys: objec
     }
     const rule = rules[key];
     if (rule === timeRule) validateTimes(caller, path + key, value);
+    else if (isTextSetting(rule)) validateText(caller, path + key, value, rule);
     else if (typeof rule !== "boolean") validateNested(caller, path + key, value, rule as object);
   }
 }
@@ -87,6 +100,13 @@ function validateTimes(caller: string, path: string, value: unknown): void {
   if (!isObject(value)) return;
   for (const [key, each] of Object.entries(value))
     if (key !== "kind") validateTimes(caller, `${path}.${key}`, each);
+}
+
+function validateText(caller: string, path: string, value: unknown, setting: TextSetting): void {
+  if (typeof value !== "string" || value === setting.default) return;
+  const parsed = setting.parse(value);
+  if ("expected" in parsed)
+    throw new RangeError(`invalid ${path} "${value}" for ${caller}(): expected ${parsed.expected}`);
 }
 
 function validateNested(caller: string, path: string, value: unknown, rule: object): void {

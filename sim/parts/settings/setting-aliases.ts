@@ -1,7 +1,7 @@
 /**
  * The old names of renamed settings. `old:standard` renames a setting, and `setting=old:standard`
- * renames a value of a renamed setting. Every input accepts both names, and all output has the
- * standard ones.
+ * renames a value of a renamed setting. Files and flags accept both names. Code and all output
+ * have only the standard ones.
  */
 
 export const settingAliases = {

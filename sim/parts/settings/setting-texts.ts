@@ -5,7 +5,6 @@
 
 import { didYouMean } from "../text/nearest.ts";
 import { parseNonNegative } from "../text/number-syntax.ts";
-import { type AliasScope, resolveAliases } from "./resolve-aliases.ts";
 import {
   type DisplayedSetting,
   listDisplayedSettings,
@@ -34,7 +33,6 @@ export interface SettingTexts<Config> {
 export const settingTexts = <Config extends { readonly bugs: readonly string[] }>(
   table: Settings,
   bugTable: InjectedBugTable,
-  scope?: AliasScope,
 ): SettingTexts<Config> => ({
   shown(config) {
     const values = config as unknown as Readonly<Record<string, unknown>>;
@@ -44,7 +42,7 @@ export const settingTexts = <Config extends { readonly bugs: readonly string[] }
 
   changed(config, texts) {
     const changes: Record<string, unknown> = {};
-    for (const [name, text] of Object.entries(resolveAliases(scope, texts))) {
+    for (const [name, text] of Object.entries(texts)) {
       if (name === "bug") {
         const added = text.split(",").map((bug) => requireKnownBug(bug, bugTable));
         changes.bugs = [...config.bugs, ...added];

@@ -99,7 +99,7 @@ test("money is shown in dollars and cents, or with three significant digits belo
 test("a unit that is part of the name is not repeated", (t) => {
   t.is(spaced(valueText("cancelledShare", { value: 0.165, unit: "share" })), "16.5 %");
   t.is(valueText("ninesPerMonth", { value: 6.24, unit: "nines" }), "6.24");
-  t.is(spaced(valueText("hopsEach", { value: 2.6, unit: "messages" })), "2.60 messages");
+  t.is(spaced(valueText("hopsPerRequest", { value: 2.6, unit: "messages" })), "2.60 messages");
 });
 
 test("metric names are formatted as words", (t) => {

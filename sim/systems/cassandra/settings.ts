@@ -5,7 +5,6 @@
 
 import { ms, seconds } from "../../kernel/time.ts";
 import { machineSettings } from "../../parts/settings/machine-settings.ts";
-import type { WithAliases } from "../../parts/settings/resolve-aliases.ts";
 import {
   choice,
   count,
@@ -287,9 +286,6 @@ export const settings = {
 
 /** The effective settings and the enabled injected bugs. */
 export type Config = Values<typeof settings> & { readonly bugs: readonly Bug[] };
-
-/** As `Config`, but also with the old names of settings. */
-export type AliasedConfig = WithAliases<"cassandra", Config>;
 
 export const configure = (changes: Partial<Config> = {}): Config => ({
   ...defaults(settings),

@@ -7,7 +7,6 @@ import { type Duration, ms } from "../../kernel/time.ts";
 import { place, withInstantBoot } from "../../kernel/topology.ts";
 import type { SecondaryIndex } from "../../parts/items/secondary-index.ts";
 import { describeMachine } from "../../parts/settings/machine-settings.ts";
-import { resolveAliases } from "../../parts/settings/resolve-aliases.ts";
 import { settingTexts } from "../../parts/settings/setting-texts.ts";
 import { counted } from "../../parts/text/counted.ts";
 import { formatDuration } from "../../parts/text/duration-text.ts";
@@ -17,32 +16,22 @@ import { createInitialDisks } from "./initial-items.ts";
 import { findRingChange } from "./membership.ts";
 import { node } from "./node.ts";
 import { getReplicationFactor, parseReplication } from "./replication-factors.ts";
-import {
-  type AliasedConfig,
-  type Config,
-  configure,
-  settings,
-  withImpliedLayout,
-} from "./settings.ts";
+import { type Config, configure, settings, withImpliedLayout } from "./settings.ts";
 import { estimateRoundTrips, withStartupTimes } from "./startup.ts";
 import type { Cluster, NodeLocation, NodeSetup } from "./state.ts";
 
-const { shown: listSettings, changed: parseSettings } = settingTexts<Config>(
-  settings,
-  bugs,
-  "cassandra",
-);
+const { shown: listSettings, changed: parseSettings } = settingTexts<Config>(settings, bugs);
 
 /** Assumption: the latency of an append to the page cache, which is all that periodic mode awaits. */
 const bufferedAppend = lognormal({ median: ms(0.02), p99: ms(0.1) });
 
-export interface CassandraOptions extends Partial<AliasedConfig> {
+export interface CassandraOptions extends Partial<Config> {
   /** Named indexes. A query can also give an attribute as the name of its index. */
   readonly indexes?: readonly SecondaryIndex[];
 }
 
 export function cassandra({ indexes = [], ...changes }: CassandraOptions = {}): System {
-  const config = configure(resolveAliases<Partial<Config>>("cassandra", changes));
+  const config = configure(changes);
   return {
     name: "cassandra",
     settings: listSettings(config),

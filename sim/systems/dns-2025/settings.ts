@@ -6,7 +6,6 @@
  */
 
 import { ms, seconds } from "../../kernel/time.ts";
-import type { WithAliases } from "../../parts/settings/resolve-aliases.ts";
 import {
   choice,
   count,
@@ -144,9 +143,6 @@ export const settings = {
 
 /** The effective settings and the enabled injected bugs. */
 export type Config = Values<typeof settings> & { readonly bugs: readonly Bug[] };
-
-/** As `Config`, but also with the old names of settings. */
-export type AliasedConfig = WithAliases<"dns-2025", Config>;
 
 export const configure = (changes: Partial<Config> = {}): Config => ({
   ...defaults(settings),

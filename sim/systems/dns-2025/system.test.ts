@@ -3,8 +3,8 @@ import { dns2025 } from "./system.ts";
 
 test("settings and bugs are parsed from strings, and invalid ones are rejected with a message", (t) => {
   const system = dns2025({ ttl: 1_000_000 as never }).with({
-    remedy: "compare-and-set",
-    cleanUp: "keeps-referenced",
+    recordUpdateCheck: "compare-and-set",
+    cleanupPolicy: "keep-referenced",
     bug: "age-from-the-newest-plan",
   });
   const value = (name: string) => system.settings.find((each) => each.name === name)?.value;
@@ -12,7 +12,7 @@ test("settings and bugs are parsed from strings, and invalid ones are rejected w
   t.is(value("cleanupPolicy"), "keep-referenced");
   t.is(value("ttl"), "1s", "what was set before stays");
   t.is(value("bug"), "age-from-the-newest-plan");
-  t.throws(() => system.with({ remedy: "hope" }), {
+  t.throws(() => system.with({ recordUpdateCheck: "hope" }), {
     instanceOf: RangeError,
     message:
       'invalid value "hope" for setting recordUpdateCheck: expected one of none, compare-and-set',

@@ -9,7 +9,6 @@ import type { Deployment, Plan, System } from "../../kernel/system.ts";
 import { type MachineSpec, type Placement, place } from "../../kernel/topology.ts";
 import { emptyStore, type ItemStore } from "../../parts/items/item-store.ts";
 import { executeMeteredRequest } from "../../parts/items/metered-request.ts";
-import { resolveAliases } from "../../parts/settings/resolve-aliases.ts";
 import { settingTexts } from "../../parts/settings/setting-texts.ts";
 import { bugs } from "./bugs.ts";
 import { connectionPool } from "./connection-pool.ts";
@@ -20,7 +19,7 @@ import { loadBalancer } from "./load-balancer.ts";
 import type { DnsMessage } from "./messages.ts";
 import { operator } from "./operator.ts";
 import { planner } from "./planner.ts";
-import { type AliasedConfig, type Config, configure, settings } from "./settings.ts";
+import { type Config, configure, settings } from "./settings.ts";
 
 /**
  * The table behind the load balancers. It is a single correct replica, because the incident
@@ -39,11 +38,7 @@ export const table: Role<ItemStore, DnsMessage, never, object> = {
   },
 };
 
-const { shown: listDnsSettings, changed: parseDnsSettings } = settingTexts<Config>(
-  settings,
-  bugs,
-  "dns-2025",
-);
+const { shown: listDnsSettings, changed: parseDnsSettings } = settingTexts<Config>(settings, bugs);
 
 /** The name of the DNS service's machine, for use in faults. It is in the first zone. */
 export const dnsMachine = "dns";
@@ -51,8 +46,7 @@ export const dnsMachine = "dns";
 /** Returns the name of a zone's enactor machine, for use in faults. */
 export const enactorMachine = (zone: string): string => `enactor-${zone}`;
 
-export function dns2025(options: Partial<AliasedConfig> = {}): System {
-  const changes = resolveAliases<Partial<Config>>("dns-2025", options);
+export function dns2025(changes: Partial<Config> = {}): System {
   const config = configure(changes);
   return {
     name: "dns-2025",

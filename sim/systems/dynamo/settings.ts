@@ -6,7 +6,6 @@
 import { ms, seconds } from "../../kernel/time.ts";
 import type { RingStrategy } from "../../parts/replication/ring-layout.ts";
 import { machineSettings } from "../../parts/settings/machine-settings.ts";
-import type { WithAliases } from "../../parts/settings/resolve-aliases.ts";
 import {
   choice,
   count,
@@ -154,9 +153,6 @@ export const settings = {
 
 /** The effective settings and the enabled injected bugs. */
 export type Config = Values<typeof settings> & { readonly bugs: readonly Bug[] };
-
-/** As `Config`, but also with the old names of settings. */
-export type AliasedConfig = WithAliases<"dynamo", Config>;
 
 /** Returns the defaults with `changes` applied. Throws a RangeError if a given R or W exceeds N. */
 export function configure(changes: Partial<Config> = {}): Config {

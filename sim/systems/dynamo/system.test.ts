@@ -52,7 +52,7 @@ test("settings that conflict with each other or with the topology are rejected w
     message:
       "expected readQuorumSize (R) and writeQuorumSize (W) to be at most replicationFactor (N = 3), got 2 and 4",
   });
-  t.throws(() => dynamo().with({ strategy: "random" }), {
+  t.throws(() => dynamo().with({ partitioningStrategy: "random" }), {
     message: /the nearest is random-tokens$/,
   });
   const zones = [{ name: "a", machines: 3 }];

@@ -7,7 +7,6 @@ import { place } from "../../kernel/topology.ts";
 import { getCachedRingPosition } from "../../parts/replication/hash-ring.ts";
 import { describeMachine } from "../../parts/settings/machine-settings.ts";
 import { omitUndefined } from "../../parts/settings/omit-undefined.ts";
-import { resolveAliases } from "../../parts/settings/resolve-aliases.ts";
 import { settingTexts } from "../../parts/settings/setting-texts.ts";
 import { bugs } from "./bugs.ts";
 import { loadBalancer } from "./load-balancer.ts";
@@ -15,18 +14,13 @@ import type { DynamoRecord } from "./messages.ts";
 import { node } from "./node.ts";
 import { getHomeReplicas } from "./preference-list.ts";
 import { getStorageKey } from "./requests.ts";
-import { type AliasedConfig, type Config, configure, settings } from "./settings.ts";
+import { type Config, configure, settings } from "./settings.ts";
 import type { NodeSetup } from "./state.ts";
 
-const { shown: listSettings, changed: parseSettings } = settingTexts<Config>(
-  settings,
-  bugs,
-  "dynamo",
-);
+const { shown: listSettings, changed: parseSettings } = settingTexts<Config>(settings, bugs);
 
 /** Creates a Dynamo system. Throws a RangeError for settings that contradict each other. */
-export function dynamo(options: Partial<AliasedConfig> = {}): System {
-  const changes = resolveAliases<Partial<Config>>("dynamo", options);
+export function dynamo(changes: Partial<Config> = {}): System {
   const config = configure(changes);
   return {
     name: "dynamo",

@@ -5,7 +5,6 @@
 
 import { type Duration, minutes, ms, seconds, us } from "../../kernel/time.ts";
 import { capacitySettings } from "../../parts/settings/machine-settings.ts";
-import type { WithAliases } from "../../parts/settings/resolve-aliases.ts";
 import { count, defaults, duration, onOff, type Values } from "../../parts/settings/setting.ts";
 import { admissionSettings } from "./admission/settings.ts";
 import { scalingSettings } from "./auto-scaling/settings.ts";
@@ -190,9 +189,6 @@ export type Config = Values<typeof settings> & {
   /** See `Plan.keySalt`. */
   readonly keySalt?: string;
 };
-
-/** As `Config`, but also with the old names of settings. */
-export type AliasedConfig = WithAliases<"dynamodb", Config>;
 
 export const configure = (changes: Partial<Config> = {}): Config => ({
   ...defaults(settings),

@@ -7,8 +7,7 @@
 import type { System } from "../../kernel/system.ts";
 import type { Duration } from "../../kernel/time.ts";
 import { asSetup } from "../../kernel/topology.ts";
-import { resolveAliases } from "../../parts/settings/resolve-aliases.ts";
-import { type AliasedConfig, type Config, configure } from "./config.ts";
+import { type Config, configure } from "./config.ts";
 import { checkQuotas } from "./control-plane/quotas.ts";
 import { evaluateTableChanges, type TableChange } from "./control-plane/table-changes.ts";
 import { indexTablesByName, type TransactionOptions } from "./deployment/deployment-options.ts";
@@ -31,7 +30,7 @@ import {
 } from "./warnings.ts";
 
 /** A scenario's options: the settings in `config.ts`, the tables and the fleet's size. */
-export interface FleetOptions extends Partial<AliasedConfig> {
+export interface FleetOptions extends Partial<Config> {
   readonly tables: readonly TableSpec[];
   /** Defaults to 1. */
   readonly routersPerZone?: number;
@@ -54,8 +53,7 @@ export interface FleetOptions extends Partial<AliasedConfig> {
   readonly coldRouters?: boolean;
 }
 
-export function fleet(given: FleetOptions): System {
-  const options = resolveAliases<FleetOptions>("dynamodb", given);
+export function fleet(options: FleetOptions): System {
   const {
     routersPerZone = 1,
     coldRouters = false,

@@ -13,7 +13,6 @@ import { expirySettings } from "./time-to-live/settings.ts";
 export const { shown: listDynamoDbSettings, changed: parseDynamoDbSettings } = settingTexts<Config>(
   settings,
   bugs,
-  "dynamodb",
 );
 
 const tableSettingNames = new Set(

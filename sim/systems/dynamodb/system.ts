@@ -23,9 +23,8 @@ import {
 import { wholeRange } from "../../parts/items/key-range.ts";
 import { noBallot } from "../../parts/replication/ballot.ts";
 import { describeMachine } from "../../parts/settings/machine-settings.ts";
-import { resolveAliases } from "../../parts/settings/resolve-aliases.ts";
 import { suggestNearest } from "../../parts/text/nearest.ts";
-import { type AliasedConfig, type Config, configure } from "./config.ts";
+import { type Config, configure } from "./config.ts";
 import { controlPlane } from "./control-plane/control-plane.ts";
 import {
   createPreloadCheckpoint,
@@ -39,7 +38,7 @@ import { createSingleRouteMap } from "./request-path/route-cache.ts";
 import { listSinglePartitionSettings, parseDynamoDbSettings } from "./settings.ts";
 
 /** The options for a scenario: the settings in `config.ts` and the replica placement. */
-export interface DynamoOptions extends Partial<AliasedConfig> {
+export interface DynamoOptions extends Partial<Config> {
   /** The zone of the initial leader. Defaults to the first zone. */
   readonly firstLeader?: string;
   /**
@@ -51,8 +50,7 @@ export interface DynamoOptions extends Partial<AliasedConfig> {
   readonly drains?: readonly { readonly zone: string; readonly at: Duration }[];
 }
 
-export function dynamodb(given: DynamoOptions = {}): System {
-  const options = resolveAliases<DynamoOptions>("dynamodb", given);
+export function dynamodb(options: DynamoOptions = {}): System {
   const { firstLeader, drains: _drains, zones: _zones, ...changes } = options;
   // Roles keep the configuration in their state. Tagging it as a setup means that adding a setting
   // does not change the state hash.

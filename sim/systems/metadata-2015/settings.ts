@@ -5,7 +5,6 @@
  */
 
 import { ms, seconds } from "../../kernel/time.ts";
-import type { WithAliases } from "../../parts/settings/resolve-aliases.ts";
 import {
   count,
   defaults,
@@ -121,9 +120,6 @@ export const settings = {
 
 /** The active settings and the enabled bugs. */
 export type Config = Values<typeof settings> & { readonly bugs: readonly Bug[] };
-
-/** As `Config`, but also with the old names of settings. */
-export type AliasedConfig = WithAliases<"metadata-2015", Config>;
 
 export const configure = (changes: Partial<Config> = {}): Config => ({
   ...defaults(settings),

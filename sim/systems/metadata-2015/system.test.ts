@@ -8,7 +8,7 @@ const settingOf = (system: ReturnType<typeof metadata2015>, name: string) =>
 test("settings and bugs can be given as text", (t) => {
   const system = metadata2015({ metadataCores: 24 }).with({
     membershipRequestTimeout: "8s",
-    backOff: "on",
+    retryBackoff: "on",
     bug: "lease-from-receipt",
   });
   t.is(settingOf(system, "membershipRequestTimeout"), "8s");

@@ -5,21 +5,19 @@
 import type { Address } from "../../kernel/role.ts";
 import type { Deployment, Plan, System } from "../../kernel/system.ts";
 import { type MachineSpec, type Placement, place } from "../../kernel/topology.ts";
-import { resolveAliases } from "../../parts/settings/resolve-aliases.ts";
 import { settingTexts } from "../../parts/settings/setting-texts.ts";
 import { bugs } from "./bugs.ts";
 import { metadataService } from "./metadata-service.ts";
 import { requestRouter } from "./request-router.ts";
-import { type AliasedConfig, type Config, configure, settings } from "./settings.ts";
+import { type Config, configure, settings } from "./settings.ts";
 import { storageServer } from "./storage-server.ts";
 
-const { shown, changed } = settingTexts<Config>(settings, bugs, "metadata-2015");
+const { shown, changed } = settingTexts<Config>(settings, bugs);
 
 /** The name of the metadata service's machine, for use in faults. It is in the first zone. */
 export const metadataMachine = "metadata";
 
-export function metadata2015(options: Partial<AliasedConfig> = {}): System {
-  const changes = resolveAliases<Partial<Config>>("metadata-2015", options);
+export function metadata2015(changes: Partial<Config> = {}): System {
   const config = configure(changes);
   return {
     name: "metadata-2015",

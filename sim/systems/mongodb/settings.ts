@@ -3,7 +3,6 @@
 import type { Plan } from "../../kernel/system.ts";
 import { minutes, ms, seconds } from "../../kernel/time.ts";
 import { machineSettings } from "../../parts/settings/machine-settings.ts";
-import type { WithAliases } from "../../parts/settings/resolve-aliases.ts";
 import {
   choice,
   count,
@@ -297,9 +296,6 @@ export type Config = Values<typeof settings> & { readonly bugs: readonly Bug[] }
     Plan,
     "keySalt" | "leaderOffset"
   >;
-
-/** As `Config`, but also with the old names of settings. */
-export type AliasedConfig = WithAliases<"mongodb", Config>;
 
 export const configure = (changes: Partial<Config> = {}): Config => ({
   ...defaults(settings),

@@ -11,7 +11,6 @@ import { getCachedKeyHash } from "../../parts/items/key-hash.ts";
 import type { SecondaryIndex } from "../../parts/items/secondary-index.ts";
 import type { RequestId } from "../../parts/requests/operation.ts";
 import { describeMachine } from "../../parts/settings/machine-settings.ts";
-import { resolveAliases } from "../../parts/settings/resolve-aliases.ts";
 import type { DisplayedSetting } from "../../parts/settings/setting.ts";
 import { settingTexts } from "../../parts/settings/setting-texts.ts";
 import { bugs } from "./bugs.ts";
@@ -24,7 +23,7 @@ import type { MemberSetup } from "./member-setup.ts";
 import type { MongoRecord } from "./messages.ts";
 import { getDefaultWriteConcern } from "./oplog-writer.ts";
 import { initialOpTime } from "./optime.ts";
-import { type AliasedConfig, type Config, configure, settings } from "./settings.ts";
+import { type Config, configure, settings } from "./settings.ts";
 import { findShardForHash } from "./sharding/cluster-map.ts";
 import { createFoundingMap } from "./sharding/config-servers.ts";
 import { router } from "./sharding/router.ts";
@@ -39,21 +38,16 @@ export interface Members {
   readonly arbiters?: readonly string[] | string;
 }
 
-export type Options = Partial<Omit<AliasedConfig, keyof Members | keyof Plan>> &
+export type Options = Partial<Omit<Config, keyof Members | keyof Plan>> &
   Members & {
     /** Named indexes. A query can also give an attribute as the name of its index. */
     readonly indexes?: readonly SecondaryIndex[];
   };
 
-const { shown: listSettings, changed: parseSettings } = settingTexts<Config>(
-  settings,
-  bugs,
-  "mongodb",
-);
+const { shown: listSettings, changed: parseSettings } = settingTexts<Config>(settings, bugs);
 
 /** Throws a RangeError if the members cannot form a replica set. */
-export function mongodb(given: Options = {}): System {
-  const options = resolveAliases<Options>("mongodb", given);
+export function mongodb(options: Options = {}): System {
   const { firstPrimary, priorities = {}, arbiters = [], indexes = [], ...changes } = options;
   const config = configure({
     ...(firstPrimary !== undefined && { firstLeader: firstPrimary }),

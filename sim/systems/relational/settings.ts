@@ -2,7 +2,6 @@
 
 import { minutes, ms, seconds } from "../../kernel/time.ts";
 import { machineSettings } from "../../parts/settings/machine-settings.ts";
-import type { WithAliases } from "../../parts/settings/resolve-aliases.ts";
 import {
   choice,
   count,
@@ -270,9 +269,6 @@ export const settings = {
 
 /** The active settings and the enabled bugs. */
 export type Config = Values<typeof settings> & { readonly bugs: readonly Bug[] };
-
-/** As `Config`, but also with the old names of settings. */
-export type AliasedConfig = WithAliases<"relational", Config>;
 
 /** Fills in the defaults, some of which depend on the replication mode. */
 export function configure(changes: Partial<Config> = {}): Config {

@@ -8,7 +8,6 @@ import type { Deployment, Plan, Stored, System } from "../../kernel/system.ts";
 import { place, withInstantBoot } from "../../kernel/topology.ts";
 import { formatItemName } from "../../parts/items/item-name.ts";
 import { describeMachine } from "../../parts/settings/machine-settings.ts";
-import { resolveAliases } from "../../parts/settings/resolve-aliases.ts";
 import { settingTexts } from "../../parts/settings/setting-texts.ts";
 import { didYouMean } from "../../parts/text/nearest.ts";
 import { bugs } from "./bugs.ts";
@@ -26,7 +25,7 @@ import {
   validateSettings,
   validateStandbyCount,
 } from "./setting-checks.ts";
-import { type AliasedConfig, type Config, configure, settings } from "./settings.ts";
+import { type Config, configure, settings } from "./settings.ts";
 import { type Job, listLockMembers, type ServerSpec } from "./state.ts";
 import { getFullKey } from "./writes.ts";
 
@@ -42,17 +41,13 @@ export interface Layout {
   readonly jobs?: readonly Job[];
 }
 
-export type Options = Partial<AliasedConfig> & Layout;
+export type Options = Partial<Config> & Layout;
 
-const { shown: listSettings, changed: parseSettings } = settingTexts<Config>(
-  settings,
-  bugs,
-  "relational",
-);
+const { shown: listSettings, changed: parseSettings } = settingTexts<Config>(settings, bugs);
 
 /** Throws a RangeError if the layout has no valid primary. */
 export const relational = (options: Options = {}): System =>
-  createSystem(withModeDefault(configure(), resolveAliases<Options>("relational", options)), []);
+  createSystem(withModeDefault(configure(), options), []);
 
 function createSystem(options: Options, explicitNames: readonly string[]): System {
   const {
@@ -80,7 +75,7 @@ function createSystem(options: Options, explicitNames: readonly string[]): Syste
     with: (texts) =>
       createSystem({ ...options, ...withModeDefault(config, parseSettings(config, texts)) }, [
         ...explicitNames,
-        ...Object.keys(resolveAliases("relational", texts)),
+        ...Object.keys(texts),
       ]),
   };
 }

@@ -5,4 +5,4 @@ faults:
   - { at: 1s, clog: [ b, [ c, a ] ] }
   - { at: 2s, heal: all }
   - { at: 5s, outage: c, for: 2s }
-settings: { expiryDelayMost: 2s, expiryInterval: 1s }
+settings: { maxTtlDeletionDelay: 2s, ttlScanInterval: 1s }

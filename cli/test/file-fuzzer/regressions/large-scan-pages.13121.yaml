@@ -5,4 +5,4 @@ duration: 12s
 faults:
   - { at: 2s, isolate: b, for: 2s }
   - { at: 7s, crash: admission-servers, for: 1s }
-settings: { handOver: false }
+settings: { leadershipTransfer: false }

@@ -8,4 +8,4 @@ picture: lag
 faults:
   - { at: 1s, crash: followers, for: 2s }
   - { at: 9s, crash: leader, for: 2s }
-settings: { tableUpdate: 1s }
+settings: { capacityUpdateDelay: 1s }

@@ -4,5 +4,5 @@ workload: { rate: 40/s, keys: 10, attributes: { until: 2s }, reads: strong }
 duration: 10s
 faults:
   - { at: 2s, outage: us-east-1, until: 8s }
-settings: { handOver: false, expiryDelayMost: 2s, expiryInterval: 1s }
+settings: { leadershipTransfer: false, maxTtlDeletionDelay: 2s, ttlScanInterval: 1s }
 topology: { timerPhases: random, placement: random }

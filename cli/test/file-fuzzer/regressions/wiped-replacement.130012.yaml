@@ -7,4 +7,4 @@ faults:
   - { at: 8s, kill: leader, for: 12s }
   - { at: 15s, wipe: followers }
   - { at: 15s, update-table: { wcu: 50, rcu: 50 } }
-settings: { tableUpdate: 1s }
+settings: { capacityUpdateDelay: 1s }

@@ -16,7 +16,6 @@ import {
 } from "../../../../properties/outcome/fact-text.ts";
 import { capitalize } from "../../../../properties/outcome/findings.ts";
 import { listViolations } from "../../../../properties/outcome/violations.ts";
-import { createNameResolver } from "../../../../properties/results/check-aliases.ts";
 import type { Measure } from "../../../../properties/results/measure.ts";
 import type { Topic } from "../../../../properties/results/outcome-result.ts";
 import type { CaseResult } from "../../../../properties/results/run-result.ts";
@@ -257,9 +256,7 @@ function createCaseFigures(answeredCase: AnsweredCase) {
     if (topic !== undefined) statedTopics.add(topic);
     return value ?? placeholder;
   };
-  const resolve = createNameResolver([result]);
-  const readMetric = (given: string): Measure => {
-    const name = resolve(given);
+  const readMetric = (name: string): Measure => {
     if (!Object.hasOwn(result.measures, name)) unknownNames.add(name);
     return requireValue(
       result.measures[name],
@@ -295,8 +292,7 @@ function createCaseFigures(answeredCase: AnsweredCase) {
       return shareText(requireValue(share, 0));
     },
     setting: (name) => requireValue(findSettingValue(result.settings ?? [], name), ""),
-    finding(given, ifHeld) {
-      const name = resolve(given);
+    finding(name, ifHeld) {
       const violation = listViolations(result).find(({ check }) => check.name === name);
       if (!result.properties.some((each) => each.name === name)) unknownNames.add(name);
       const hasHeld = result.properties.some(
@@ -316,9 +312,7 @@ function callAnswerFunction(
   let isMissing = false;
   const findCase = (name: string | undefined) =>
     cases[name === undefined ? 0 : findCaseIndex(cases, name)];
-  const resolve = createNameResolver(cases);
-  const findMetric = (metric: string, name: string | undefined) =>
-    findCase(name)?.measures[resolve(metric)];
+  const findMetric = (metric: string, name: string | undefined) => findCase(name)?.measures[metric];
   const format = (
     metric: string,
     name: string | undefined,

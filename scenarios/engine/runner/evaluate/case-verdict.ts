@@ -31,7 +31,6 @@ import type { History, Operation } from "../../../../sim/client/history.ts";
 import { isServed, mayWrite } from "../../../../sim/client/request-classes.ts";
 import type { InvariantViolation } from "../../../../sim/kernel/assert.ts";
 import type { World } from "../../../../sim/kernel/observer.ts";
-import { findBreakReason } from "../../expectation.ts";
 import { decideExpectation, getChange } from "../../overrides/expectation-rule.ts";
 import { isValidForPrefix } from "../../overrides/shorten-scenario.ts";
 import type { Case, Expectation } from "../../scenario.ts";
@@ -111,7 +110,7 @@ export function evaluateCase(scenarioCase: Case, evidence: CaseEvidence): CaseVe
       const finding = evaluateFinishedRun(invariant, evidence);
       const notGuaranteed = findStanding(invariant, finding, evidence);
       const allowed = finding.verdict === "broken" ? notGuaranteed : undefined;
-      const expectedReason = findBreakReason(scenarioCase, invariant.name) ?? allowed;
+      const expectedReason = scenarioCase.breaksInvariants?.[invariant.name] ?? allowed;
       const expected = expectedReason === undefined ? "holds" : "broken";
       return toPropertyResult(invariant, finding, expected, expectedReason, notGuaranteed);
     });

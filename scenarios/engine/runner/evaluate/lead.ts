@@ -8,7 +8,6 @@ import { getSystemChecks } from "../../../../properties/contracts/system-checks.
 import { isControlRun } from "../../../../properties/facts/violated-checks.ts";
 import { isColumnName } from "../../../../properties/outcome/case-cells.ts";
 import { describeCaseOutcome, tonesBySeverity } from "../../../../properties/outcome/outcome.ts";
-import { createNameResolver } from "../../../../properties/results/check-aliases.ts";
 import { type Lead, leadPictures } from "../../../../properties/results/lead.ts";
 import type { CaseResult, RunResult } from "../../../../properties/results/run-result.ts";
 import { validateOptions } from "../../../../sim/parts/settings/options.ts";
@@ -27,16 +26,6 @@ export function resolveLead(
   );
   if (main === undefined || main < 0 || contrast === -1) return rest;
   return { ...rest, cases: contrast === undefined ? [main] : [main, contrast] };
-}
-
-function resolveNames(lead: Lead, cases: readonly CaseResult[]): Lead {
-  const resolve = createNameResolver(cases);
-  const labels = Object.entries(lead.labels ?? {}).map(([name, label]) => [resolve(name), label]);
-  return {
-    ...lead,
-    ...(lead.metrics && { metrics: lead.metrics.map(resolve) }),
-    ...(lead.labels && { labels: Object.fromEntries(labels) }),
-  };
 }
 
 /** A user's own system may label its metrics. The result carries those labels in its lead. */
@@ -64,7 +53,7 @@ export function chooseLead(
   scenario: Pick<Scenario, "lead" | "cases">,
   cases: readonly CaseResult[],
 ): Lead | undefined {
-  const given = scenario.lead && resolveNames(resolveLead(scenario.lead, cases), cases);
+  const given = scenario.lead && resolveLead(scenario.lead, cases);
   const lead = addSystemLabels(given, scenario, cases);
   if (scenario.lead?.cases !== undefined || cases.length < 2) return lead;
   const isScenarioFile = scenario.cases.every(({ column }) => column !== undefined);

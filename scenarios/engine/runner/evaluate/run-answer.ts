@@ -30,7 +30,6 @@ import type {
   PropertyResult,
   RunResult,
 } from "../../../../properties/results/run-result.ts";
-import { mergeClientChanges } from "../../../../sim/client/sdk.ts";
 import { groupBy } from "../../../../sim/parts/collections/group-by.ts";
 import { hasName } from "../../../../sim/parts/settings/setting.ts";
 import { countOf, shareText } from "../../../../sim/parts/text/number-text.ts";
@@ -100,9 +99,7 @@ export const listOverriddenSettings = (
       cases.some(
         (each) =>
           each.system.settings.some((setting) => !setting.isDefault && hasName(setting, name)) ||
-          Object.keys(mergeClientChanges(client, each.client)).some(
-            (key) => name === `client.${key}`,
-          ),
+          Object.keys({ ...client, ...each.client }).some((key) => name === `client.${key}`),
       ),
   );
 

@@ -7,7 +7,6 @@ import {
   getSystemDriver,
 } from "../../../../properties/contracts/system-checks.ts";
 import { columnMetrics } from "../../../../properties/outcome/case-cells.ts";
-import { toStandardMetric } from "../../../../properties/results/metric-aliases.ts";
 import { listPreloadedItems } from "../../../../sim/client/request-log/initial-table-state.ts";
 import type { SdkOptions } from "../../../../sim/client/sdk.ts";
 import type { ClientSettings } from "../../../../sim/client/settings.ts";
@@ -240,8 +239,8 @@ export function assemble(
 
 /** Only a demonstration chooses its `figures`. All other files have the same ones. */
 const listNamedMetrics = ({ lead, isDemonstration, figures = {} }: Scenario): readonly string[] =>
-  lead?.metrics?.map((name) => columnMetrics.get(name) ?? toStandardMetric(name)) ??
-  (isDemonstration ? Object.values(figures).flat().map(toStandardMetric) : []);
+  lead?.metrics?.map((name) => columnMetrics.get(name) ?? name) ??
+  (isDemonstration ? Object.values(figures).flat() : []);
 
 /** Tenants may share items, which are listed only once. */
 function listInitialItems(workloads: readonly (Workload | undefined)[]) {

@@ -4,7 +4,6 @@ import { getSystemDriver } from "../../../../properties/contracts/system-checks.
 import {
   applyClientChanges,
   getClientSettingDefinitions,
-  mergeClientChanges,
   type SdkOptions,
 } from "../../../../sim/client/sdk.ts";
 import type { ClientSettings } from "../../../../sim/client/settings.ts";
@@ -43,10 +42,7 @@ export function resolveClientSettings(
     }
     settings[name] = parsed.value;
   }
-  const systemDefaults = {
-    ...defaults(table),
-    ...mergeClientChanges(retries?.settings),
-  } as ClientSettings;
+  const systemDefaults = { ...defaults(table), ...retries?.settings } as ClientSettings;
   const sdk = getSdkOptions(scenario, texts);
   const scenarioSettings = applyClientChanges(systemDefaults, scenario.client, retries, sdk);
   return applyClientChanges(scenarioSettings, settings as Partial<ClientSettings>, retries, sdk);

@@ -3,7 +3,6 @@
  * them.
  */
 
-import { mergeClientChanges } from "../../../../sim/client/sdk.ts";
 import type { Workload } from "../../../../sim/client/workload/workload.ts";
 import type { FaultSpec } from "../../../../sim/faults/schedule.ts";
 import type { System } from "../../../../sim/kernel/system.ts";
@@ -71,7 +70,7 @@ export function prepare(
   });
   return cases.map((chosen) => {
     const system = configure(chosen);
-    const given = { ...scenario, client: mergeClientChanges(scenario.client, chosen.client) };
+    const given = { ...scenario, client: { ...scenario.client, ...chosen.client } };
     const texts = { ...clientChanges, ...chosen.clientChanges };
     const clientSettings = resolveClientSettings(system, given, texts);
     const sdk = getSdkOptions(given, texts);

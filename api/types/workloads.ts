@@ -26,10 +26,7 @@ export type {
   RejectedLine,
 } from "../../sim/client/request-log/recorded-log.ts";
 export type { ReservedIds } from "../../sim/client/scripted-ids.ts";
-export type {
-  ClientSettings,
-  ClientSettings as ResolvedClientSettings,
-} from "../../sim/client/settings.ts";
+export type { ClientSettings } from "../../sim/client/settings.ts";
 export type { ClosedArrivals, OpenArrivals, RateStep } from "../../sim/client/workload/arrivals.ts";
 export type { AttributeChoice, RelativeTimeRange } from "../../sim/client/workload/attributes.ts";
 export type {

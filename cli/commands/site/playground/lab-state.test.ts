@@ -31,6 +31,12 @@ test("a control writes its value into the file, where it outlasts other edits [s
   t.is(parse(own.state.file!).settings.leaderLease, "4s");
 });
 
+test("a link's old names and values are written into the file as the new ones [slow]", async (t) => {
+  const file = "systems: [cassandra]\nsettings: {hints: on}\nworkload: {rate: 2/s}\nduration: 2s\n";
+  const { state } = await load({ file, set: "hints=off&zonesAre=nothing", seed: "7", v: "3" });
+  t.deepEqual(parse(state.file!).settings, { hints: "off", zoneMapping: "none" });
+});
+
 test("a topic has its answer only while its seed and its controls are all that changed [slow]", async (t) => {
   const changed = await run({ scenario: "leader-election" }, longLease, {
     kind: "seed",

@@ -129,7 +129,7 @@ test("input translates an old name of a client setting, and code rejects it", (t
       declare({ defaults: { [old]: { default: value, source: "mine" } } }),
       declare({ sdks: { figures: { mine: client } } }),
     ])
-      t.throws(call, { message: new RegExp(`^unknown (option|setting) "[w.]*.${old}"`) });
+      t.throws(call, { message: new RegExp(`^unknown (option|setting) "[\\w.]*\\.${old}"`) });
     t.notThrows(declare(system.driver!.retries!));
   }
 });

@@ -107,7 +107,7 @@ test("a takeover does not end an outage while writes still fail", async (t) => {
   const { text } = await run(
     "systems: [mongodb]",
     "topology: { zones: { a: {}, b: {}, c: { arbiter: true } } }",
-    "settings: { writes: majority }",
+    "settings: { writeConcern: majority }",
     "client: { timeout: 300ms }",
     "workload: { rate: 3/s, writes: 100% }",
     "faults: [{ at: 5s, kill: leader, for: 25s }]",

@@ -81,7 +81,8 @@ const addZone: Variation = (run, random) => {
     { name: "c", machines: drawInteger(random, 1, 2), clients: 0 },
   ];
   const replication = zones.map(({ name, machines }) => `${name}:${machines}`).join(",");
-  return { ...run, system: run.system.with({ replication }), topology: { ...run.topology, zones } };
+  const system = run.system.with({ dataCenterReplication: replication });
+  return { ...run, system, topology: { ...run.topology, zones } };
 };
 
 export const drawCassandraRun = withVariations(drawBaseRun, [addZone, addReadThenPut]);

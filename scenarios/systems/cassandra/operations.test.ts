@@ -127,11 +127,11 @@ test("drivers and peers avoid a node that announced its shutdown, but not one th
 
 test("a replication factor may exceed a data center's nodes, and levels count the full factor", (t) => {
   const isAvailable = (
-    replication: string,
+    dataCenterReplication: string,
     writeConsistency: Config["writeConsistency"],
   ): boolean => {
     const { operations, result } = runWithHistory({
-      system: cassandra({ writeConsistency }).with({ replication }),
+      system: cassandra({ writeConsistency }).with({ dataCenterReplication }),
       topology: createTopology(3, 2),
       workload: createWorkload({ put: 1, conditionalPut: 1 }, {}, 10),
     });

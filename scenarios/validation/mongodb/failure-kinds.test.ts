@@ -147,7 +147,7 @@ test("a router retries the requests that hang on a silent primary [slow]", async
 
 test("an orderly shutdown flushes the journal, and a kill does not", async (t) => {
   const more =
-    "settings: { writes: 'w:1', journalCommitInterval: 5s, shutdownTimeout: 1ms }\ntopology: { zones: [a] }";
+    "settings: { writeConcern: 'w:1', journalCommitInterval: 5s, shutdownTimeout: 1ms }\ntopology: { zones: [a] }";
   const countLost = async (kind: string) => {
     const run = await runFile(`{ at: 3s, ${kind}: primary, for: 1s }`, { duration: 4, more });
     return run.result.measures.lost!.value;

@@ -7,11 +7,6 @@ import type { Placement } from "../../sim/kernel/topology.ts";
 export interface FaultTargetChecks {
   /** Groups of machines by name, such as "routers". */
   readonly groups?: Readonly<Record<string, MachineGroup>>;
-  /** The zones outside a Region whose machines belong to its groups, as in "routers:us-east-1". */
-  listAttachedZones?(
-    regionZones: readonly string[],
-    placements: readonly Placement[],
-  ): readonly string[];
   /** True if a secondary index is stored on the machines that store its data. */
   readonly colocatesIndexes?: true;
   /** For a leaderless system: the machines that store a partition key, in order of preference. */

@@ -93,6 +93,8 @@ export interface Deployment {
   readonly warnings?: readonly string[];
   /** The address to which clients send requests, by zone. */
   readonly entry: Readonly<Record<string, Address>>;
+  /** For each zone that has no `entry`, the entry points over which its clients are spread. */
+  readonly remoteEntries?: Readonly<Record<string, readonly Address[]>>;
   /** If omitted, clients never use another zone's entry point. */
   readonly entryFailover?: EntryFailover;
 }

@@ -12,10 +12,7 @@ import { controlPlane } from "../../../sim/systems/dynamodb/control-plane/contro
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { ReplicaSetup } from "../../../sim/systems/dynamodb/replication-group/setup.ts";
 import type { ReplicaState } from "../../../sim/systems/dynamodb/replication-group/state.ts";
-import {
-  type BalancerSetup,
-  loadBalancer,
-} from "../../../sim/systems/dynamodb/request-path/load-balancer.ts";
+import { loadBalancer } from "../../../sim/systems/dynamodb/request-path/load-balancer.ts";
 import { metadataServer } from "../../../sim/systems/dynamodb/request-path/metadata-service.ts";
 import { requestRouter } from "../../../sim/systems/dynamodb/request-path/request-router.ts";
 import { storageNode } from "../../../sim/systems/dynamodb/storage-node/storage-node.ts";
@@ -159,14 +156,6 @@ const groupConsumers = (noun: string, isReplicator: boolean): MachineGroup => ({
 });
 
 const faultTargets: FaultTargetChecks = {
-  // A client site has the zone prefix of the Region that it uses.
-  listAttachedZones([zone = ""], placements) {
-    const sites = placements.flatMap(
-      ({ role, setup }) => (role === loadBalancer && (setup as BalancerSetup).clientSite) || [],
-    );
-    const prefix = `${zone.split("-")[0]}-`;
-    return sites.includes(zone) ? [] : sites.filter((site) => site.startsWith(prefix));
-  },
   groups: {
     routers: {
       noun: "request router",

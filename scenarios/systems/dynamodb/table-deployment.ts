@@ -66,7 +66,10 @@ function buildFleet(
     fleet({
       tables: [buildTableSpec(plannedTable, itemBytes)],
       changes: listTableChanges(omitDisabledChanges(plannedTable)),
-      consumers: createStreamConsumers(table, topology.zones[0]!.name),
+      consumers: createStreamConsumers(
+        table,
+        (topology.zones.find(({ machines }) => machines > 0) ?? topology.zones[0]!).name,
+      ),
       ...(table.transactions && { transactions: true }),
       // A write with multi-Region strong consistency waits for another Region.
       ...(table.strong && crossRegionTimeouts),

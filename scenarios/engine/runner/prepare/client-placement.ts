@@ -166,7 +166,7 @@ export function createClientMachines(clientGroups: readonly ClientGroup[]): Mach
 
 export function placeClients(
   clientGroups: readonly ClientGroup[],
-  { entry, entryFailover, stored = [] }: Deployment,
+  { entry, remoteEntries, entryFailover, stored = [] }: Deployment,
   { auditAt, drainEnds, recoveredAt, loadEnds }: Phases,
   driver: Driver,
   readsBackWrites = false,
@@ -178,6 +178,10 @@ export function placeClients(
   const isNeeded = clientGroups.some(({ workload }) => needsLastSeenValues(workload));
   const found = new Map((isNeeded ? stored : []).map((item) => [itemName(item), item.value]));
   let index = 0;
+  const selectEntry = (zone: string): Address => {
+    const entries = remoteEntries?.[zone] ?? [entry[zone]!];
+    return entries[index % entries.length]!;
+  };
   return clientGroups.flatMap((group) => {
     const { tenant, workload, settings, from, until, clients: locations } = group;
     const keys = listFinalReadKeys(workload, clientGroups.length);
@@ -188,9 +192,9 @@ export function placeClients(
         peer,
         peers: locations.length,
         ...(tenant === undefined ? {} : { tenant }),
-        entry: entry[zone]!,
+        entry: selectEntry(zone),
         ...(entryFailover && { entryFailover }),
-        ...(routing && { routing: routeClient(routing, regions, entry, zone, index) }),
+        ...(routing && { routing: routeClient(routing, regions, selectEntry, zone, index) }),
         driver,
         workload,
         ...(workload.readBack && {
@@ -217,14 +221,14 @@ export function placeClients(
 function routeClient(
   routing: RegionRouting,
   regions: NonNullable<Topology["regions"]>,
-  entry: Deployment["entry"],
+  selectEntry: (zone: string) => Address,
   zone: string,
   index: number,
 ): ClientRouting {
   const home = routing.regions.find((name) => regions[name]!.includes(zone)) ?? routing.regions[0]!;
   const endpoints = routing.regions.map((name) => {
     const nearest = name === home ? zone : regions[name]![index % regions[name]!.length]!;
-    return [name, { entry: entry[nearest]!, prefix: `${nearest.split("-")[0]}:` }];
+    return [name, { entry: selectEntry(nearest), prefix: `${nearest.split("-")[0]}:` }];
   });
   return { ...routing, home, endpoints: Object.fromEntries(endpoints) };
 }

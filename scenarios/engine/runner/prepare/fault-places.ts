@@ -66,20 +66,12 @@ export class FaultPlaces {
       );
     if (group === undefined) return undefined;
     const hosts = new Set(simulation.placements.filter(group.has).map(({ machine }) => machine));
-    const zones = area === undefined ? undefined : this.listGroupZones(area);
+    const zones = area === undefined ? undefined : (this.find(area)?.places ?? []);
     const places = simulation.machines
       .filter((machine) => hosts.has(machine.name) && (zones?.includes(machine.zone) ?? true))
       .map((machine) => machine.name);
     const title = `${places.length === 1 ? "the" : "every"} ${group.noun}`;
     return { places, title: area === undefined ? title : `${title} in ${area}` };
-  }
-
-  private listGroupZones(area: string): readonly string[] {
-    const { regions = {}, simulation, system } = this.input;
-    const zones = this.find(area)?.places ?? [];
-    if (!Object.hasOwn(regions, area)) return zones;
-    const { faultTargets } = getSystemChecks(system);
-    return [...zones, ...(faultTargets?.listAttachedZones?.(zones, simulation.placements) ?? [])];
   }
 
   /** The display names of these places, and those of their IDs that the user wrote. */

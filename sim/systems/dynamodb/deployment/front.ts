@@ -45,15 +45,21 @@ export function frontMachines(
 const spansRegions = ({ tables }: DeploymentOptions) =>
   tables.some(({ strong }) => strong !== undefined);
 
-/** Lists the other zones of a zone's Region. Client sites are not among them. */
+/** Lists the other zones of a zone's Region. */
 function listOtherZones(name: string, zones: readonly Zone[], options: DeploymentOptions) {
   const isRegional = !spansRegions(options);
   return zones.filter(
     (zone) =>
-      zone.name !== name &&
-      zone.machines > 0 &&
-      (isRegional || parseZoneRegion(zone.name) === parseZoneRegion(name)),
+      zone.name !== name && (isRegional || parseZoneRegion(zone.name) === parseZoneRegion(name)),
   );
+}
+
+const getBalancer = ({ name }: Zone) => getZonalAddress("balancer", name);
+
+/** A client site uses the Region that its name starts with, or else the first Region. */
+export function listSiteBalancers(site: Zone, zones: readonly Zone[], options: DeploymentOptions) {
+  const [first = zones[0]!] = listOtherZones(site.name, zones, options);
+  return [first, ...listOtherZones(first.name, zones, options)].map(getBalancer);
 }
 
 /** The load balancers of a Region share one DNS name (AWS's 2025 post-event summary). */
@@ -61,7 +67,6 @@ export function describeEntryFailover(
   regions: readonly RegionZones[],
   options: DeploymentOptions,
 ): EntryFailover {
-  const getBalancer = ({ name }: Zone) => getZonalAddress("balancer", name);
   const alternatives = regions.flatMap(({ zones }) =>
     zones.map((zone) => [
       getBalancer(zone),
@@ -73,7 +78,7 @@ export function describeEntryFailover(
 }
 
 export function frontPlacements(
-  { name, machines }: Zone,
+  { name }: Zone,
   zones: readonly Zone[],
   layout: Layout,
   options: DeploymentOptions,
@@ -85,7 +90,6 @@ export function frontPlacements(
     routerConfig.metadata = [getZonalAddress("metadata", name)];
   const control = options.changingTables ? { control: controlAddress(options) } : {};
   const otherZones = listOtherZones(name, zones, options);
-  const site = machines === 0 && { clientSite: name };
   const { near, far } = listRoutersByProximity(name, otherZones, options);
   const coordinators = listCoordinators(name, zones, options);
   const locate = (kind: string) => ({
@@ -94,7 +98,7 @@ export function frontPlacements(
   });
   const peers = layout.metadata.filter((server) => server !== getZonalAddress("metadata", name));
   return [
-    place({ ...locate("balancer"), role: loadBalancer, setup: { config, near, far, ...site } }),
+    place({ ...locate("balancer"), role: loadBalancer, setup: { config, near, far } }),
     place({
       ...locate("metadata"),
       role: metadataServer,

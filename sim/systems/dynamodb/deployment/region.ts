@@ -25,25 +25,38 @@ import type { StreamAppend } from "../streams/messages.ts";
 import { streamServer } from "../streams/stream-server.ts";
 import { controlMachines, controlPlacements } from "./control.ts";
 import { type DeploymentOptions, getZonalAddress, streamServers } from "./deployment-options.ts";
-import { describeEntryFailover, frontMachines, frontPlacements } from "./front.ts";
+import {
+  describeEntryFailover,
+  frontMachines,
+  frontPlacements,
+  listSiteBalancers,
+} from "./front.ts";
 import { replicatorMachines, replicatorPlacements } from "./replicators.ts";
 import { storageMachines, storagePlacements } from "./storage.ts";
 import { transactionMachines, transactionPlacements } from "./transactions.ts";
 
+/** A zone without storage nodes is a client site, in which DynamoDB has no servers. */
 export function deployRegions(
-  regions: readonly RegionZones[],
+  regionsWithSites: readonly RegionZones[],
   options: DeploymentOptions,
 ): Deployment {
+  const regions = regionsWithSites.map(({ name, zones }) => ({
+    name,
+    zones: zones.filter(({ machines }) => machines > 0),
+  }));
   const deployments = regions.map(({ name, zones }, regionIndex) => {
+    const withSites = regionsWithSites[regionIndex]!.zones;
     const regionOptions =
       name === undefined
         ? options
-        : { ...selectRegionOptions(name, zones, options), place: regionIndex };
-    const region = deployRegion(zones, regionOptions);
+        : { ...selectRegionOptions(name, withSites, options), place: regionIndex };
+    const region = deployRegion(zones, listClientRegions(withSites, options.tables), regionOptions);
+    const sites = withSites.filter((zone) => !zones.includes(zone));
     return {
       machines: [...region.machines, ...replicatorMachines(zones, regionOptions)],
       placements: [...region.placements, ...replicatorPlacements(regions, zones, regionOptions)],
       entry: region.entry,
+      siteEntries: sites.map((site) => [site.name, listSiteBalancers(site, zones, options)]),
     };
   });
   const placements = deployments.flatMap((each) => each.placements);
@@ -57,6 +70,7 @@ export function deployRegions(
     connections: { timeout: options.config.connectionTimeout },
     ...(options.stored.length === 0 ? {} : { stored: options.stored }),
     entry: Object.assign({}, ...deployments.map(({ entry }) => entry)),
+    remoteEntries: Object.fromEntries(deployments.flatMap(({ siteEntries }) => siteEntries)),
     entryFailover: describeEntryFailover(regions, options),
   };
 }
@@ -81,8 +95,11 @@ function selectRegionOptions(
   };
 }
 
-function deployRegion(zones: readonly Zone[], options: DeploymentOptions): Deployment {
-  const clientRegions = listClientRegions(zones, options.tables);
+function deployRegion(
+  zones: readonly Zone[],
+  clientRegions: readonly string[],
+  options: DeploymentOptions,
+): Deployment {
   const layout = layOut(zones, options.tables, 0, options.leaderOffset, clientRegions);
   const machines = zones.flatMap((zone) => [
     ...frontMachines(zone, options),

@@ -29,8 +29,6 @@ export interface BalancerSetup {
   readonly near: readonly Address[];
   /** Routers in the other zones. */
   readonly far: readonly Address[];
-  /** Its zone, if that has no storage nodes. The servers there stand in for those of the Region. */
-  readonly clientSite?: string;
 }
 
 interface ForwardedRequest {

@@ -181,6 +181,7 @@ test("a write that another Region serves ends the outage, also across phases [sl
 topology:
   regions: { east: { clients: 0 }, west: { clients: 0 }, app: { nodes: 0 } }
   clientFailover: { afterFailures: 2 }
+client: { timeout: 1s }
 workload: { rate: 20/s, keys: 1000 }
 phases: { before: { until: 10s }, during: { until: 30s }, after: { until: 45s } }
 faults: [{ at: 10s, outage: east, for: 20s }]`);

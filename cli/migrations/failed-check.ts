@@ -1,6 +1,7 @@
 import { getSystemChecks } from "../../properties/contracts/system-checks.ts";
 import { toStandardCheck } from "../../properties/results/check-aliases.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
+import { hasRegionIds, toOldLimitName } from "./region-names.ts";
 import type { Versioned } from "./releases.ts";
 import { hasOldNames } from "./stored-names.ts";
 
@@ -25,15 +26,19 @@ export function migrateFailedCheck<
   File extends Versioned & { readonly breaks?: { readonly property: string } },
 >(file: File, { cases }: Scenario): File {
   const { breaks } = file;
-  if (breaks === undefined || !hasOldNames(file)) return file;
+  if (breaks === undefined || !hasRegionIds(file)) return file;
   const names = cases
     .flatMap(({ expect, system }) => {
       const { invariants, guarantees = [] } = getSystemChecks(system);
       return [...invariants, ...[...expect, ...guarantees].map(({ property }) => property)];
     })
     .map(({ name }) => name);
+  const listOldNames = (name: string) =>
+    [name, ...(hasOldNames(file) ? [removeUnits(name), toStandardCheck(name)] : [])].flatMap(
+      (each) => [each, toOldLimitName(each)],
+    );
   const property =
     names.find((name) => name === breaks.property) ??
-    names.find((name) => [removeUnits(name), toStandardCheck(name)].includes(breaks.property));
+    names.find((name) => listOldNames(name).includes(breaks.property));
   return property === undefined ? file : { ...file, breaks: { ...breaks, property } };
 }

@@ -13,6 +13,7 @@ import { readSchedule } from "../../sim/faults/read-schedule.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
 import { listOldDefaults } from "./old-defaults.ts";
 import { listOldLevels } from "./old-levels.ts";
+import { createInputMigration } from "./region-names.ts";
 import { migrateScenarioText } from "./stored-names.ts";
 
 type Changes = Readonly<Record<string, string>>;
@@ -50,8 +51,14 @@ export async function convertLabLink(
   given: Changes,
   parse: (text: string, changes?: Changes) => Promise<Scenario>,
 ): Promise<{ readonly text: string; readonly values: Changes }> {
-  let converted = hasOldDefaults(link) ? migrateScenarioText(text) : text;
-  let values: Changes = { ...given, ...(link.lease !== undefined && { leaderLease: link.lease }) };
+  const migrateRegions = hasOldLevels(link)
+    ? createInputMigration(text, given)
+    : <Value>(value: Value) => value;
+  let converted = migrateRegions(hasOldDefaults(link) ? migrateScenarioText(text) : text);
+  let values: Changes = {
+    ...migrateRegions(given),
+    ...(link.lease !== undefined && { leaderLease: link.lease }),
+  };
   if (Object.keys(given).length > 0)
     values = resolveSettingNames(values, await parse(converted, values));
   const write = async (changes: Changes) => {

@@ -3,6 +3,7 @@
 import { noImpact, warnIgnored } from "../../scenarios/inputs/tables/notes.ts";
 import type { WorkloadFlagValues } from "../../scenarios/inputs/workload/workload-flag-parser.ts";
 import type { UserTable } from "../tables/stored-table.ts";
+import { createInputMigration, hasRegionIds } from "./region-names.ts";
 import { isWrittenBefore, type Versioned, withReleaseCommit } from "./releases.ts";
 import {
   createCaseMigration,
@@ -33,7 +34,8 @@ interface StoredShrunkRun extends StoredFile {
   readonly faults: readonly { readonly says: string }[];
 }
 
-export function migrateRunFile<Run extends StoredRun>(run: Run): Run {
+export function migrateRunFile<Run extends StoredRun>(stored: Run): Run {
+  const run = migrateRegions(stored);
   if (!hasOldNames(run)) return run;
   const migrateCase = createCaseMigration(run);
   return {
@@ -42,7 +44,8 @@ export function migrateRunFile<Run extends StoredRun>(run: Run): Run {
   };
 }
 
-export function migrateShrunkFile<File extends StoredShrunkRun>(file: File): File {
+export function migrateShrunkFile<File extends StoredShrunkRun>(stored: File): File {
+  const file = migrateRegions(stored);
   if (!hasOldNames(file)) return withReleaseCommit(file);
   const { scenario, breaks, faults, operations } = file;
   return {
@@ -51,6 +54,17 @@ export function migrateShrunkFile<File extends StoredShrunkRun>(file: File): Fil
     breaks: { ...breaks, property: migrateCheckName(scenario, breaks.property) },
     // Releases up to 0.2.0 stored no timeline.
     timeline: file.timeline ?? [...faults, ...operations].flatMap(({ says }) => says ?? []),
+  };
+}
+
+function migrateRegions<File extends StoredFile>(file: File): File {
+  if (!hasRegionIds(file)) return file;
+  const { changes, inputs } = file;
+  const migrate = createInputMigration(inputs?.text, changes);
+  return {
+    ...file,
+    ...(changes && { changes: migrate(changes) }),
+    ...(inputs?.text && { inputs: { ...inputs, text: migrate(inputs.text) } }),
   };
 }
 

@@ -7,6 +7,7 @@ import type { SweepPlan } from "../commands/sweep/plan.ts";
 import { type CaseProperty, compactLine, type SeedLine } from "../commands/sweep/seed-line.ts";
 import { toStandardCase, toStandardSystem } from "./case-names.ts";
 import { upgradeCellRun } from "./matrix-runs.ts";
+import { createInputMigration, createResultMigration, hasRegionIds } from "./region-names.ts";
 import type { Versioned } from "./releases.ts";
 import { migrateFacts } from "./results/case-result.ts";
 import { hasSteadyState, renameCheck, renameEvidence, renameUnchecked } from "./results/names.ts";
@@ -22,7 +23,31 @@ interface StoredResults<Head> {
   readonly lines: readonly SeedLine[];
 }
 
-export function migrateSweepResults<Head extends SweepPlan & Versioned>(
+export const migrateSweepResults = <Head extends SweepPlan & Versioned>(
+  results: StoredResults<Head>,
+): StoredResults<Head> => migrateNames(migrateRegions(results));
+
+function migrateRegions<Head extends SweepPlan & Versioned>(
+  results: StoredResults<Head>,
+): StoredResults<Head> {
+  const { head, lines } = results;
+  if (!hasRegionIds(head)) return results;
+  const migrate = createResultMigration(
+    lines.values().flatMap<Pick<SeedLine | CaseSample, "facts">>((line) => line.samples ?? [line]),
+  );
+  // A cell has its own scenario file.
+  const cells = head.matrix?.cells.map((cell) => createInputMigration(cell.text)(cell));
+  const header = migrate(head);
+  return {
+    head: cells ? { ...header, matrix: { ...header.matrix, cells } } : header,
+    lines: lines.map((stored) => {
+      const line = migrate(stored);
+      return line === stored ? stored : compactLine(line);
+    }),
+  };
+}
+
+function migrateNames<Head extends SweepPlan & Versioned>(
   results: StoredResults<Head>,
 ): StoredResults<Head> {
   const { head, lines } = results;

@@ -5,6 +5,7 @@ import { toStandardCheck } from "../../../properties/results/check-aliases.ts";
 import type { ComparedSetup, Comparison } from "../../../properties/results/comparison.ts";
 import { toStandardMetric } from "../../../properties/results/metric-aliases.ts";
 import { type UncheckedExpectation, worstVerdict } from "../../../properties/results/verdict.ts";
+import { createResultMigration, hasRegionIds } from "../region-names.ts";
 import { hasOldNames } from "../stored-names.ts";
 import { migrateCase, migrateFaults } from "./case-result.ts";
 import { restoreColumn, type StoredColumn } from "./column-result.ts";
@@ -24,6 +25,12 @@ type StoredComparison = Omit<Comparison, "systems"> & {
 };
 
 export function migrateComparison(comparison: Comparison): Comparison {
+  if (!hasRegionIds(comparison)) return comparison;
+  const cases = comparison.systems.flatMap(({ result }) => result ?? []);
+  return migrateNames(createResultMigration(cases)(comparison));
+}
+
+function migrateNames(comparison: Comparison): Comparison {
   if (!hasOldNames(comparison)) return comparison;
   const { scenario } = comparison;
   const {

@@ -9,6 +9,7 @@ import type {
   RunResult,
 } from "../../../properties/results/run-result.ts";
 import { toStandardCase, toStandardSystem } from "../case-names.ts";
+import { createResultMigration, hasRegionIds } from "../region-names.ts";
 import { hasOldNames, migrateCheckName } from "../stored-names.ts";
 import { migrateCase, migrateCheck } from "./case-result.ts";
 import { convertEach, convertFields, hasSteadyState, renameKeys, renameSetting } from "./names.ts";
@@ -16,7 +17,13 @@ import { convertEach, convertFields, hasSteadyState, renameKeys, renameSetting }
 const isOld = (result: RunResult): boolean =>
   hasOldNames(result) || result.cases.some(hasSteadyState);
 
-export function migrateResult(result: RunResult): RunResult {
+const migrateRegions = <Value extends object | string>(value: Value, result: RunResult): Value =>
+  hasRegionIds(result) ? createResultMigration(result.cases)(value) : value;
+
+export const migrateResult = (result: RunResult): RunResult =>
+  migrateNames(migrateRegions(result, result));
+
+function migrateNames(result: RunResult): RunResult {
   if (!isOld(result)) return result;
   const rename = (name: string) => renameCase(result, name);
   const migrateCases = convertEach((each: CaseResult) => migrateNamedCase(result.scenario, each));
@@ -43,9 +50,9 @@ export function migrateResult(result: RunResult): RunResult {
 }
 
 export function migrateRecording(recording: RunRecording): RunRecording {
-  if (!isOld(recording.result)) return recording;
-  const { scenario, cases: storedCases } = recording.result;
   const result = migrateResult(recording.result);
+  if (result === recording.result) return recording;
+  const { scenario, cases: storedCases } = recording.result;
   return convertFields(recording, {
     result: () => result,
     cases: convertEach((each) =>
@@ -53,7 +60,7 @@ export function migrateRecording(recording: RunRecording): RunRecording {
         // Pages find a recording's case by identity.
         result: (stored) =>
           result.cases[storedCases.findIndex(({ name }) => name === stored.name)] ??
-          migrateNamedCase(scenario, stored),
+          migrateNamedCase(scenario, migrateRegions(stored, recording.result)),
         inputs: (inputs) =>
           convertFields(inputs, {
             userSettings: convertEach((name) => renameSetting(each.result.system, name).name),
@@ -63,7 +70,7 @@ export function migrateRecording(recording: RunRecording): RunRecording {
     leastRun: (run) => ({
       ...run,
       case: renameCase(recording.result, run.case),
-      property: migrateCheckName(scenario, run.property),
+      property: migrateCheckName(scenario, migrateRegions(run.property, recording.result)),
     }),
   });
 }

@@ -1,14 +1,12 @@
 import { findMetricRecord } from "../../properties/metrics/metric-labels.ts";
 import { resolveName } from "../../properties/results/check-aliases.ts";
 import {
+  explainUnknownPrefix,
   explainUnusedPrefix,
-  isReplicaMetric,
-  splitMetricName,
   suggestMetric,
 } from "../../properties/results/metric-records/metric-prefixes.ts";
 import { metricRecords } from "../../properties/results/metric-records/metric-records.ts";
 import type { RunResult } from "../../properties/results/run-result.ts";
-import { didYouMean } from "../../sim/parts/text/nearest.ts";
 import { UsageError } from "../process/usage-error.ts";
 
 export const listMetricNames = (results: readonly RunResult[]): readonly string[] =>
@@ -31,19 +29,8 @@ export function rejectUnknownMetrics(names: readonly string[] = [], measured: re
       const known = [...new Set([...measured, ...metricRecords.keys()])];
       throw new UsageError(`unknown metric "${given}" in --metrics${suggestMetric(name, known)}`);
     }
-    const error = explainUnusedPrefix(name) ?? explainUnknownPrefix(name, measured);
+    const error =
+      explainUnusedPrefix(name) ?? (measured.length > 0 && explainUnknownPrefix(name, measured));
     if (error) throw new UsageError(`--metrics ${given}: ${error}`);
   }
-}
-
-function explainUnknownPrefix(key: string, measured: readonly string[]): string | undefined {
-  const [prefix, name] = splitMetricName(key);
-  if (prefix === undefined || measured.length === 0) return undefined;
-  const owners = measured
-    .map(splitMetricName)
-    .filter(([, each]) => isReplicaMetric(each) === isReplicaMetric(name));
-  const prefixes = [...new Set(owners.flatMap(([each]) => each ?? []))];
-  if (prefixes.includes(prefix)) return undefined;
-  const hint = prefixes.length > 0 ? didYouMean(prefix, prefixes) : `: did you mean ${name}?`;
-  return `no run measured this for a tenant, phase or Region "${prefix}"${hint}`;
 }

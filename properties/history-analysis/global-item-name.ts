@@ -1,5 +1,6 @@
 import type { Operation } from "../../sim/client/history.ts";
 import { itemName } from "../../sim/parts/requests/item-key.ts";
+import { toRegionId } from "../results/display-names.ts";
 
 /**
  * Returns an item's name without the Region prefix of its table ("us:orders"), so that all replicas
@@ -16,5 +17,5 @@ export function getRegionlessItemName({ key, item }: Pick<Operation, "key" | "it
 /** Returns undefined if the operation's table has no Region prefix. */
 export function usesRegion({ item, parts }: Operation, region: string): boolean | undefined {
   const { table = "" } = item ?? parts?.[0]?.item ?? {};
-  return table.includes(":") ? table.startsWith(`${region.replaceAll("-", "_")}:`) : undefined;
+  return table.includes(":") ? table.startsWith(`${toRegionId(region)}:`) : undefined;
 }

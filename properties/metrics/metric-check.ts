@@ -10,13 +10,20 @@ import {
   runCheck,
 } from "../contracts/property.ts";
 import type { Measures } from "../results/measure.ts";
-import { explainUnusedPrefix, splitMetricName } from "../results/metric-records/metric-prefixes.ts";
+import {
+  explainUnknownPrefix,
+  explainUnusedPrefix,
+  splitMetricName,
+} from "../results/metric-records/metric-prefixes.ts";
 import { type Metrics, metricRecords } from "../results/metric-records/metric-records.ts";
 import type { MetricScope } from "../results/metric-records/metric-scope.ts";
 import { toMetrics } from "./metric-values.ts";
 
 /** Whether each plain metric that the running check has read had a value. */
 const readMetrics = new Map<string, boolean>();
+
+/** The errors about the prefixes that the running check has looked for in `measures`. */
+const prefixErrors: string[] = [];
 
 export function runMetricCheck(
   check: MetricCheck,
@@ -26,8 +33,10 @@ export function runMetricCheck(
 ): Finding {
   const earlier = new Map([...earlierCases].map(([name, each]) => [name, toCheckInput(each)]));
   readMetrics.clear();
+  prefixErrors.length = 0;
   try {
     const finding = runCheck(check, toCheckInput(measures, facts?.metricScope), earlier, facts);
+    if (finding.verdict !== "unknown" && prefixErrors[0]) throw new MetricUseError(prefixErrors[0]);
     const isBlind = readMetrics.size > 0 && ![...readMetrics.values()].includes(true);
     if (finding.verdict !== "holds" || !isBlind) return finding;
     const reason = `the run has no value of ${joinWithAnd([...readMetrics.keys()])}`;
@@ -48,9 +57,9 @@ function toCheckInput(measures: Measures, scope?: MetricScope): MetricCheckInput
   if (byScope.has(scope)) return byScope.get(scope)!;
   let metrics: Metrics | undefined;
   const measured = rejectUnknownKeys({
-    measures,
+    measures: scope ? watchPrefixes(measures, scope) : measures,
     get metrics() {
-      return (metrics ??= rejectUnknownNames(toMetrics(measures, scope)));
+      return (metrics ??= rejectUnknownNames(toMetrics(measures, scope), scope));
     },
   });
   checkInputs.set(measures, byScope.set(scope, measured));
@@ -73,15 +82,35 @@ const rejectUnknownKeys = (input: MetricCheckInput): MetricCheckInput =>
     },
   });
 
+function explainPrefix(name: string, measured: object, scope?: MetricScope): string | undefined {
+  const error = explainUnknownPrefix(name, Object.keys(measured), scope?.prefixes);
+  return error && `${name}: ${error}`;
+}
+
+/** A limit reads `measures`, and explains a missing prefix itself. Only a verdict on one is an error. */
+const watchPrefixes = (measures: Measures, scope: MetricScope): Measures =>
+  new Proxy(measures, {
+    get(target, name) {
+      if (typeof name === "string" && name.includes(".") && !(name in target)) {
+        const [prefix = "", metric] = splitMetricName(name);
+        // A limit on a Region's lag also looks for its requests, although it may have no clients.
+        const isSuspect = metricRecords.has(metric) && !scope.prefixes?.regions.includes(prefix);
+        const error = isSuspect && explainPrefix(name, target, scope);
+        if (error) prefixErrors.push(error);
+      }
+      return Reflect.get(target, name);
+    },
+  });
+
 /** A misspelled metric would be undefined, and so within every limit. */
-const rejectUnknownNames = (metrics: Metrics): Metrics =>
+const rejectUnknownNames = (metrics: Metrics, scope?: MetricScope): Metrics =>
   new Proxy(metrics, {
     get(target, name) {
       if (typeof name === "symbol" || probedNames.test(name)) return Reflect.get(target, name);
       readMetrics.set(name, readMetrics.get(name) || name in target);
       if (name in target) return Reflect.get(target, name);
       if (metricRecords.has(splitMetricName(name)[1])) {
-        const error = explainUnusedPrefix(name);
+        const error = explainUnusedPrefix(name) ?? explainPrefix(name, target, scope);
         if (error) throw new MetricUseError(error);
         return undefined;
       }

@@ -72,7 +72,7 @@ export function getMetricLabel(name: string, lead?: Lead, subjects: Subjects = [
   const label =
     findLeadLabel(lead, metric) ??
     fillInDeadline(findMetricRecord(metric)?.label ?? nameText(metric), subjects);
-  return tenant === undefined ? label : `${nameText(tenant)}: ${label}`;
+  return tenant === undefined ? label : `${tenant}: ${label}`;
 }
 
 /** The units that a label does not include. */

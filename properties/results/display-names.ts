@@ -6,10 +6,13 @@
 /** The names that differ from their IDs, by ID. */
 export type DisplayNames = Readonly<Record<string, string>>;
 
+/** A zone's Region ends at the first hyphen of its ID, so the Region's ID has none. */
+export const toRegionId = (region: string): string => region.replaceAll("-", "_");
+
 /** @param regions the zones of each Region, by its name as the user wrote it */
 export function toDisplayName(id: string, regions: Readonly<Record<string, unknown>> = {}): string {
   const findRegion = (word: string | undefined) =>
-    Object.keys(regions).find((region) => region.replaceAll("-", "_") === word);
+    Object.keys(regions).find((region) => toRegionId(region) === word);
   const words = id.split("-");
   if (/^clients?-/.test(id) && words.length > 3 && words[1] === words[2] && findRegion(words[1]))
     words.splice(1, 1);

@@ -80,10 +80,8 @@ export function sampleCase(result: CaseResult, setup?: SimulatedCase): CaseSampl
   const expectation = (["broken", "unknown", "holds"] as const).find((worst) =>
     expected.some((each) => each.expectation === worst),
   );
-  // The model may write "us-east-1" as "us_east_1".
   const keyMetrics = expected
     .flatMap(({ metric }) => metric ?? [])
-    .map((each) => (each in measured ? each : each.replaceAll("-", "_")))
     .sort((one, other) => (one < other ? -1 : 1));
   // A stopped run counts its pending requests as timeouts, and has no final reads.
   const metrics: Record<string, SampleMeasure> = findEarlyStop(result)

@@ -56,6 +56,7 @@ const tenantKeys = {
   workload: workloadKeys,
   client: clientKeys,
   rates: rateStepKeys,
+  regionName: false,
 } as const;
 
 /** A case from a scenario file also says how to set up databases that the file does not list. */

@@ -97,6 +97,8 @@ export interface Case extends CaseSetup {
 export interface Tenant {
   /** Appears in the tenant's metric names and client names ("client-<tenant>-<zone>-<n>"). */
   readonly name: string;
+  /** The tenant is the clients of this Region, whose name its metrics have instead. */
+  readonly regionName?: string;
   readonly workload: Workload;
   /** Overrides individual client settings of the scenario. */
   readonly client?: Partial<ClientSettings>;

@@ -1,5 +1,6 @@
 /** The zones, Regions and clients of a user's DynamoDB table. */
 
+import { toRegionId } from "../../properties/results/display-names.ts";
 import { divideArrivals } from "../../sim/client/workload/arrivals.ts";
 import type { DrawnWorkload } from "../../sim/client/workload/workload.ts";
 import type { Distribution } from "../../sim/kernel/random/distribution.ts";
@@ -15,9 +16,6 @@ const zoneNames = ["a", "b", "c"];
 
 export const clientsPerRegion = 6;
 
-/** Replaces hyphens, because the Region is the part of a zone name before the first "-". */
-export const regionName = (name: string): string => name.replaceAll("-", "_");
-
 export interface RegionLayout {
   readonly name: string;
   readonly clients: number;
@@ -30,11 +28,11 @@ export function createRegionTopology(
   layouts: readonly RegionLayout[],
   getDelay?: (one: string, other: string) => Distribution,
 ): Topology {
-  const home = regionName(layouts.find(({ isClientOnly }) => !isClientOnly)!.name);
+  const home = toRegionId(layouts.find(({ isClientOnly }) => !isClientOnly)!.name);
   const listZones = ({ name, clients, isClientOnly }: RegionLayout): readonly Zone[] =>
     isClientOnly
       ? [{ name: `${home}-${name}`, machines: 0, clients }]
-      : createZones(`${regionName(name)}-`, clients);
+      : createZones(`${toRegionId(name)}-`, clients);
   const regions = Object.fromEntries(
     layouts.map((layout) => [layout.name, listZones(layout).map(({ name }) => name)]),
   );
@@ -80,18 +78,18 @@ export function assignClients(
   const active = topology.zones.filter(({ clients = 0 }) => clients > 0);
   const count = (zones: readonly Zone[]) => zones.reduce((sum, zone) => sum + zone.clients!, 0);
   const groups = regions
-    .map(regionName)
-    .map((prefix) => ({
-      prefix,
-      zones: active.filter((zone) => zone.name.startsWith(`${prefix}-`)),
-    }))
+    .map((region) => {
+      const prefix = toRegionId(region);
+      return { region, prefix, zones: active.filter((zone) => zone.name.startsWith(`${prefix}-`)) };
+    })
     .filter(({ zones }) => zones.length > 0);
   if (groups.length === 1)
     return { topology, workload: { ...workload, table: `${groups[0]!.prefix}:${name}` } };
   return {
     topology: { ...topology, zones: topology.zones.map((zone) => ({ ...zone, clients: 0 })) },
-    tenants: groups.map(({ prefix, zones }) => ({
+    tenants: groups.map(({ region, prefix, zones }) => ({
       name: prefix,
+      regionName: region,
       workload: {
         ...workload,
         arrivals: divideArrivals(workload.arrivals, count(active) / count(zones)),

@@ -53,6 +53,5 @@ function isLatencyOfFailedRequests(result: CaseResult, metric: string): boolean 
   return served ? served.upper === null : sent.some(Boolean);
 }
 
-/** The metrics of the Region "us-east-1" start with "us_east_1". */
 const findMetric = (result: CaseResult, name: string): Measure | undefined =>
-  Object.values(selectMetrics(result.measures, [name, name.replaceAll("-", "_")]))[0];
+  selectMetrics(result.measures, [name])[name];

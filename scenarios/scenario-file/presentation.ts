@@ -84,13 +84,11 @@ function checkName(entry: Entry, name: string, cases: readonly Case[], others: r
   const [prefix, metric] = splitMetricName(name);
   const isOfReplica = isReplicaMetric(metric);
   const listPrefixes = ({ table, tenants = [] }: Case) =>
-    isOfReplica
-      ? (table?.regions ?? []).map((region) => region.replaceAll("-", "_"))
-      : tenants.map((it) => it.name);
+    isOfReplica ? (table?.regions ?? []) : tenants.map((it) => it.regionName ?? it.name);
   const prefixes = [...new Set(cases.flatMap(listPrefixes))];
   if (prefix !== undefined && !prefixes.includes(prefix))
     entry.fail(
-      `unknown ${isOfReplica ? "Region" : "tenant"} "${prefix}"${prefixes.length > 0 ? didYouMean(prefix, prefixes) : `: did you mean ${metric}?`}`,
+      `unknown ${isOfReplica ? "Region" : "tenant, phase or Region"} "${prefix}"${prefixes.length > 0 ? didYouMean(prefix, prefixes) : `: did you mean ${metric}?`}`,
     );
   if (findBoundedMetric(metric) !== undefined) {
     const unusedPrefix = explainUnusedPrefix(name);

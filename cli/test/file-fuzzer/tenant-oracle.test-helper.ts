@@ -40,8 +40,10 @@ function* checkTenants(
   limits: Readonly<Record<string, { min?: number; max?: number }>>,
 ): Generator<string> {
   for (const tenant of new Set(selectWorkload(attempts).flatMap((it) => it.tenant ?? []))) {
+    // The history has the ID of a Region, and the metrics have its name.
+    const prefix = facts.tenants ? tenant : tenant.replaceAll("_", "-");
     for (const [metric, [low, high]] of Object.entries(recountTenant(attempts, tenant))) {
-      const name = `${tenant}.${metric}`;
+      const name = `${prefix}.${metric}`;
       const value = measures[name]?.value ?? 0;
       if (value < low! - 1e-9 || value > high! + 1e-9)
         yield `${name} is ${value}: the history has ${low} to ${high}`;

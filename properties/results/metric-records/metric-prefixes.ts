@@ -1,6 +1,7 @@
 /** Which metrics a run also reports under the name of a tenant, phase or Region. */
 
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
+import type { MetricPrefixes } from "./metric-scope.ts";
 
 /** Splits `eu.readLatencyP50` into the prefix and the metric. Of "a|b", the first name counts. */
 export function splitMetricName(
@@ -41,6 +42,23 @@ export function explainUnusedPrefix(key: string): string | undefined {
   const [prefix, name] = splitMetricName(key);
   if (prefix === undefined || takesPrefix(name)) return undefined;
   return `${name} is measured only for the whole run, not for "${prefix}": did you mean ${name}?`;
+}
+
+/** Returns an error message if the prefix is not declared, and no such metric was measured with it. */
+export function explainUnknownPrefix(
+  key: string,
+  measured: readonly string[],
+  declared?: MetricPrefixes,
+): string | undefined {
+  const [prefix, name] = splitMetricName(key);
+  if (prefix === undefined) return undefined;
+  const isOfReplica = isReplicaMetric(name);
+  const prefixes = new Set(isOfReplica ? declared?.regions : declared?.tenants);
+  for (const [owner, each] of measured.map(splitMetricName))
+    if (owner !== undefined && isReplicaMetric(each) === isOfReplica) prefixes.add(owner);
+  if (prefixes.has(prefix)) return undefined;
+  const hint = prefixes.size > 0 ? didYouMean(prefix, [...prefixes]) : `: did you mean ${name}?`;
+  return `no run measured this for a tenant, phase or Region "${prefix}"${hint}`;
 }
 
 /** Suggests the nearest of the names, or of those that take a prefix if the key has one. */

@@ -43,7 +43,7 @@ export type TimeMetricName =
       [Name in keyof MetricTable as MetricTable[Name]["unit"] extends "time" ? Name : never]: 0;
     };
 
-/** One value for each metric. A Region's or tenant's metric has a prefix: `eu_west_1.served`. */
+/** One value for each metric. A Region's or tenant's metric has a prefix: `eu-west-1.served`. */
 export type ByMetric<Value> = { readonly [Name in MetricName | `${string}.${MetricName}`]?: Value };
 
 /**

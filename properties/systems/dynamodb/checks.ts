@@ -287,10 +287,11 @@ export function describeDynamodbCopies(
 
 function listTableFeatures(world: World): readonly TableFeature[] {
   const tables = world.instancesOf(storageNode)[0]?.state.setup.tables.values() ?? [];
-  return [...tables].flatMap(({ indexes = [], stream, expiry }): TableFeature[] => [
+  return [...tables].flatMap(({ indexes = [], stream, expiry, regions }): TableFeature[] => [
     "table",
     ...(indexes.some(({ kind }) => kind !== "local") ? ["gsi" as const] : []),
     ...(stream ? ["stream" as const] : []),
     ...(expiry ? ["ttl" as const] : []),
+    ...(regions ? ["regions" as const] : []),
   ]);
 }

@@ -4,6 +4,7 @@ import type {
   ResourceDemand,
   ThrottlingCause,
 } from "../../../properties/results/capacity-demand.ts";
+import { toRegionId } from "../../../properties/results/display-names.ts";
 import type { IncidentScope } from "../../../properties/results/incident.ts";
 import type { CaseRecording } from "../../../properties/results/run-result.ts";
 import { findMax, sum } from "../../statistics/collections.ts";
@@ -58,7 +59,7 @@ const createCandidate = (
 function isInScope({ name, direction }: RowChoice, { resource, access }: IncidentScope): boolean {
   if (resource === undefined || direction !== (access ?? direction)) return false;
   // A row has a name such as "orders" or "eu_west_1:orders/by-day".
-  if (resource.region && !name.replaceAll("_", "-").startsWith(`${resource.region}:`)) return false;
+  if (resource.region && !name.startsWith(`${toRegionId(resource.region)}:`)) return false;
   return `:${name}`.endsWith(`${resource.kind === "gsi" ? "/" : ":"}${resource.name}`);
 }
 

@@ -21,6 +21,7 @@ import {
 import { findMeasure, hasMetric, toBaseUnit } from "../../../properties/metrics/metric-values.ts";
 import type { Measures } from "../../../properties/results/measure.ts";
 import {
+  explainUnknownPrefix,
   explainUnusedPrefix,
   isReplicaMetric,
   splitMetricName,
@@ -28,7 +29,10 @@ import {
   withPrefixOf,
 } from "../../../properties/results/metric-records/metric-prefixes.ts";
 import type { MetricRecord } from "../../../properties/results/metric-records/metric-record.ts";
-import type { TableFeature } from "../../../properties/results/metric-records/metric-scope.ts";
+import type {
+  MetricScope,
+  TableFeature,
+} from "../../../properties/results/metric-records/metric-scope.ts";
 import type { System } from "../../../sim/kernel/system.ts";
 import { omitUndefined } from "../../../sim/parts/settings/omit-undefined.ts";
 import { getSystemFamily } from "../../../sim/parts/settings/system-family.ts";
@@ -102,7 +106,7 @@ export function readMetricBounds(
     };
     return { check, entry, name: key, forSystem };
   };
-  if (isRatio) return finish(readRatio(entry, key, earlierCases, isOfTenant));
+  if (isRatio) return finish(readRatio(entry, key, earlierCases));
   if (min === undefined && max === undefined) entry.expected("min, max or both");
   const [atLeast = 0, atMost = Number.POSITIVE_INFINITY] = [min, max].map(
     (each) => each && readBound(each, metric),
@@ -121,15 +125,12 @@ export function readMetricBounds(
     ...(max && atLeast === 0 && { upperLimit: atMost }),
     check({ measures }, _earlierCases, facts): Finding {
       const scope = facts?.metricScope;
-      // The model writes "us-east-1" as "us_east_1".
-      const measure =
-        findMeasure(measures, key, metric, scope) ??
-        findMeasure(measures, key.replaceAll("-", "_"), metric, scope);
+      const measure = findMeasure(measures, key, metric, scope);
       if (measure === undefined) {
         const cause =
           scope && !hasMetric(scope, metric)
             ? `this deployment of ${scope.system} does not have it`
-            : explainAbsence(key, measures);
+            : explainAbsence(key, measures, scope);
         return { verdict: "unknown", checked: 0, reason: `${key} has no value: ${cause}` };
       }
       const measured = toBaseUnit(measure);
@@ -173,12 +174,7 @@ export function readMetricBounds(
   };
 }
 
-function readRatio(
-  entry: Entry,
-  key: string,
-  earlierCases: readonly string[],
-  isTenantMetric: boolean,
-): MetricCheck {
+function readRatio(entry: Entry, key: string, earlierCases: readonly string[]): MetricCheck {
   const { relativeTo, min, max } = entry.fields(ratioSchema);
   if (earlierCases.length === 0)
     relativeTo!.fail("relativeTo needs an earlier case: expected it in the expect of a later one");
@@ -192,13 +188,7 @@ function readRatio(
   const label = `${getMetricLabel(key)} ${range.join(" and ")} times that of "${other}"`;
   const bounds = omitUndefined({ atLeast, atMost });
   const statement = `The metric is ${range.join(" and ")} times that of the case "${other}".`;
-  const check = timesThatOf(
-    other,
-    isTenantMetric ? key : key.replaceAll("-", "_"),
-    bounds,
-    statement,
-    "the scenario file",
-  );
+  const check = timesThatOf(other, key, bounds, statement, "the scenario file");
   return { ...check, label };
 }
 
@@ -256,14 +246,14 @@ const absenceReasons: readonly (readonly [names: RegExp, reason: string])[] = [
 
 const isErrorCount = (name: string): boolean => /^(rejected|failed)With/.test(name);
 
-function explainAbsence(key: string, metrics: Measures): string {
+function explainAbsence(key: string, metrics: Measures, scope?: MetricScope): string {
   if (metrics.requests === undefined) return "the workload sent no request";
   const [prefix, name] = splitMetricName(key);
-  const requests = withPrefixOf(key, "requests");
-  if (!isReplicaMetric(name) && !(metrics[requests] ?? metrics[requests.replaceAll("-", "_")]))
-    return Object.keys(metrics).some((each) => each.endsWith(".requests"))
-      ? `${prefix} sent no request`
-      : `the run does not divide its requests by tenant or Region: limit ${name} instead`;
+  const isSilent = !isReplicaMetric(name) && !metrics[withPrefixOf(key, "requests")];
+  if (isSilent && !Object.keys(metrics).some((each) => each.endsWith(".requests")))
+    return `the run does not divide its requests by tenant or Region: limit ${name} instead`;
+  const unknownPrefix = explainUnknownPrefix(key, Object.keys(metrics), scope?.prefixes);
+  if (unknownPrefix || isSilent) return unknownPrefix ?? `${prefix} sent no request`;
   if (!isErrorCount(name))
     return (
       absenceReasons.find(([names]) => names.test(name))?.[1] ??
@@ -308,10 +298,7 @@ function findMissingFeature(
   table: Case["table"],
 ): string | undefined {
   const regions = table !== undefined && isGlobalTable(table) ? table.regions! : [];
-  if (
-    region !== undefined &&
-    !regions.some((each) => [each, each.replaceAll("-", "_")].includes(region))
-  )
+  if (region !== undefined && !regions.includes(region))
     return regions.length === 0
       ? features.regions[1]
       : `a Region of the table${didYouMean(region, regions)}`;

@@ -1,5 +1,6 @@
 /** Converts a user's table description to a simulated DynamoDB table and its stream consumers. */
 
+import { toRegionId } from "../../../properties/results/display-names.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
 import type { TableChange } from "../../../sim/systems/dynamodb/control-plane/table-changes.ts";
 import {
@@ -21,7 +22,6 @@ import type {
 } from "../../engine/described-table.ts";
 import { averageItemBytes, getChangeView, listConsumers } from "../../engine/described-table.ts";
 import { describeIndexKeys } from "../../engine/index-keys.ts";
-import { regionName } from "../../engine/table-topology.ts";
 
 /** The assumed size of a projected attribute's name and value, which no description gives. */
 const attributeBytes = 100;
@@ -29,7 +29,7 @@ const attributeBytes = 100;
 export function buildTableSpec(table: DeployedTable, workloadItemBytes?: number): TableSpec {
   const { name, sortKey, bytes = 0, indexes, expiry, strong } = table;
   const stream = table.regions ? table.stream : getChangeView(table);
-  const regions = table.regions?.map(regionName);
+  const regions = table.regions?.map(toRegionId);
   const view = regions === undefined || strong !== undefined ? stream : "new-and-old-images";
   return {
     name,
@@ -48,7 +48,7 @@ export function buildTableSpec(table: DeployedTable, workloadItemBytes?: number)
     ...(expiry === undefined ? {} : { expiry: { attribute: expiry } }),
     ...(strong === undefined
       ? { ...(regions && { regions }) }
-      : { strong: strong.witness === undefined ? {} : { witness: regionName(strong.witness) } }),
+      : { strong: strong.witness === undefined ? {} : { witness: toRegionId(strong.witness) } }),
   };
 }
 
@@ -72,7 +72,7 @@ export function listTableChanges(table: DeployedTable): readonly TableChange[] {
   const { name, regions, strong, indexes, updates = [] } = table;
   const hasTablePerRegion = regions !== undefined && strong === undefined;
   const names = hasTablePerRegion
-    ? regions.map((region) => `${regionName(region)}:${name}`)
+    ? regions.map((region) => `${toRegionId(region)}:${name}`)
     : [name];
   let { mode } = table.capacity;
   return updates.flatMap(({ index: name, ...update }): readonly TableChange[] => {

@@ -5,6 +5,7 @@ import type {
   RecordedMessage,
 } from "../../../../properties/recorders/animation-recorder.ts";
 import type { AnimationStep } from "../../../../properties/results/animation.ts";
+import { toRegionId } from "../../../../properties/results/display-names.ts";
 import { isWrite, type Operation } from "../../../../sim/client/history.ts";
 import { lengthText } from "../../../../sim/parts/text/number-text.ts";
 import { describeLaterWrites, formatValue } from "./request-step.ts";
@@ -22,9 +23,7 @@ export function buildPropagationSteps(
   run: ObservedRun,
   getStore: (role: string) => string | undefined,
 ): readonly AnimationStep[] {
-  // A Region's ID has underscores in place of hyphens.
-  const isInRegion = (table: string, name: string) =>
-    table.startsWith(`${name.replaceAll("-", "_")}:`);
+  const isInRegion = (table: string, name: string) => table.startsWith(`${toRegionId(name)}:`);
   // A global table's GSI is named as in "by-state in us-east-1".
   const [index = "", region] = destination.split(" in ");
   const isDestination = (table: string): boolean =>

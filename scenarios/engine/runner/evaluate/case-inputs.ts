@@ -1,4 +1,3 @@
-import { toDisplayName } from "../../../../properties/results/display-names.ts";
 import type { CaseInputs } from "../../../../properties/results/run-inputs.ts";
 import type { KeyChoice } from "../../../../sim/client/workload/keys.ts";
 import { isRecorded, type Workload } from "../../../../sim/client/workload/workload.ts";
@@ -15,8 +14,8 @@ import type { PreparedCase } from "../prepare/prepare.ts";
 export function describeCaseInputs({ assembled }: PreparedCase): CaseInputs {
   const { userSettings: names = [] } = assembled;
   return {
-    workloads: assembled.clientGroups.map(({ tenant, clients, from, until, workload }) => ({
-      Clients: `${clients.length}${tenant === undefined ? "" : ` (${toDisplayName(tenant, assembled.regions)})`}`,
+    workloads: assembled.clientGroups.map(({ tenant, region, clients, from, until, workload }) => ({
+      Clients: `${clients.length}${tenant === undefined ? "" : ` (${region ?? tenant})`}`,
       Duration: `${lengthText(until - from)}${from > 0 ? `, after ${lengthText(from)}` : ""}`,
       ...describeWorkload(workload),
     })),

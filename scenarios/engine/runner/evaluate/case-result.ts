@@ -122,6 +122,10 @@ export function inspectFinalState(
     metricScope: {
       system: assembled.system.name,
       features: checks.listTableFeatures?.(world) ?? [],
+      prefixes: {
+        tenants: assembled.clientGroups.flatMap(({ tenant, region }) => region ?? tenant ?? []),
+        regions: scenarioCase.table?.regions ?? Object.keys(assembled.regions ?? {}),
+      },
     },
   };
 }
@@ -208,7 +212,7 @@ export function buildCaseResult(
   const ineffectiveFaults = faultEffects.filter(({ affected }) => affected === 0).length;
   const overwrites = measures.lostUpdates && countOverwrites(history, staleness.reads.stale);
   const { lost } = assessDurability(history);
-  const tenants = listTenants(assembled, scenarioCase);
+  const tenants = listTenants(assembled);
   const facts: CaseFacts = {
     ...clientFacts,
     ...systemFacts,
@@ -280,11 +284,8 @@ export function buildCaseResult(
 }
 
 /** The clients of each Region of a global table are a tenant, although the user listed none. */
-function listTenants({ clientGroups }: Assembled, { table }: Case): readonly string[] {
-  const names = clientGroups.flatMap(({ tenant }) => tenant ?? []);
-  const regionNames = (table?.regions ?? []).map((region) => region.replaceAll("-", "_"));
-  return names.every((name) => regionNames.includes(name)) ? [] : names;
-}
+const listTenants = ({ clientGroups }: Assembled): readonly string[] =>
+  clientGroups.flatMap(({ tenant, region }) => (region === undefined && tenant) || []);
 
 /** Builds a result that has only the checks and the evidence, which is all that a search stores. */
 export function buildResultWithoutMetrics(

@@ -140,8 +140,8 @@ test("a metric check cannot pass on a misspelled or absent metric", async (t) =>
     message: 'in the check "mine", unknown metric "writeLatencyp99": did you mean writeLatencyP99?',
   });
   await t.throwsAsync(run(small, exceeds("writeP99")), { message: /unknown metric "writeP99"/ });
-  for (const name of ["indexLagMax", "eu_west_1.served"])
-    t.is((await run(small, exceeds(name))).verdict, "unknown", name);
+  t.is((await run(small, exceeds("indexLagMax"))).verdict, "unknown");
+  await t.throwsAsync(run(small, exceeds("eu-west-1.served")), { message: /did you mean served/ });
   const optional = failIf(({ metrics }) => (metrics.indexLagMax ?? 0) > metrics.requests!);
   for (const check of [optional, exceeds("toJSON"), exceeds("requestsRejected")])
     t.is((await run(small, check)).verdict, "holds");

@@ -6,7 +6,12 @@ import { measureRun, type UnsentRequests } from "../../../../properties/metrics/
 import { computeRequestMetrics } from "../../../../properties/metrics/request-metrics.ts";
 import type { HistoryRecorder } from "../../../../properties/recorders/history-recorder.ts";
 import type { LeadershipRecorder } from "../../../../properties/recorders/leadership-recorder.ts";
+import { toDisplayName } from "../../../../properties/results/display-names.ts";
 import type { Measure, Measures } from "../../../../properties/results/measure.ts";
+import {
+  isReplicaMetric,
+  splitMetricName,
+} from "../../../../properties/results/metric-records/metric-prefixes.ts";
 import type { History } from "../../../../sim/client/history.ts";
 import type { Traffic } from "../../../../sim/kernel/observer.ts";
 import type { Simulation } from "../../../../sim/kernel/simulation.ts";
@@ -73,13 +78,27 @@ function boundServedShares(
   }
 }
 
+/** Recorders and clients know a Region by its ID, but its metrics have its real name. */
+function withRegionNames(metrics: Measures, { regions, clientGroups }: Assembled): Measures {
+  if (regions === undefined) return metrics;
+  const rename = (key: string): string => {
+    const [prefix, name] = splitMetricName(key);
+    if (prefix === undefined) return key;
+    const region = isReplicaMetric(name)
+      ? toDisplayName(prefix, regions)
+      : clientGroups.find(({ tenant }) => tenant === prefix)?.region;
+    return `${region ?? prefix}.${name}`;
+  };
+  return Object.fromEntries(Object.entries(metrics).map(([key, each]) => [rename(key), each]));
+}
+
 /**
  * Returns the common metrics merged with `systemMetrics`, and facts about requests and leaders.
  * The last parameter is the traffic at the end of the workload.
  */
 export function measureCase(
   { world, now }: Simulation,
-  { phases: { loadEnds }, clientGroups, faults }: Assembled,
+  assembled: Assembled,
   recorder: HistoryRecorder,
   systemMetrics: readonly Measures[],
   staleness?: Measures,
@@ -88,6 +107,8 @@ export function measureCase(
   unsentByTenant: ReadonlyMap<string, UnsentRequests> = new Map(),
   { sent, bytes = 0 }: Traffic = world.traffic(),
 ) {
+  const { clientGroups, faults } = assembled;
+  const { loadEnds } = assembled.phases;
   const spans = new Map(clientGroups.map(({ tenant = "", from, until }) => [tenant, until - from]));
   const history = recorder.history();
   const bulkBytes = systemMetrics.reduce((sum, each) => sum + (each.bulkBytes?.value ?? 0), 0);
@@ -129,5 +150,6 @@ export function measureCase(
     if (own.notSent) all[`${tenant}.requestsNotSent`] = { value: own.notSent, unit: "count" };
     boundServedShares(all, history, faults, own, tenant);
   }
-  return { measures: all, outages, facts: { ...facts, ...(leadership && { leadership }) } };
+  const measures = withRegionNames(all, assembled);
+  return { measures, outages, facts: { ...facts, ...(leadership && { leadership }) } };
 }

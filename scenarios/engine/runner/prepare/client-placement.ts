@@ -33,6 +33,8 @@ import { setUpReadBack } from "./read-back.ts";
 export interface ClientGroup {
   /** Undefined for the topology's clients. */
   readonly tenant: string | undefined;
+  /** Set if the tenant is the clients of this Region. */
+  readonly region?: string | undefined;
   readonly workload: Resolved;
   readonly settings: ClientSettings;
   /** The versions that the chosen SDK preset stands for. */
@@ -124,6 +126,7 @@ function buildTenantGroup(
     throw new RangeError(`tenant ${name} ends at ${until} µs, which is not after its start time`);
   return {
     tenant: name,
+    region: tenant.regionName,
     workload: withDefaultReads(rates ? withRateSteps(name, workload, rates) : workload, driver),
     settings: applyClientChanges(settings, own, retries, sdk),
     sdkVersions: findSdkVersions(own?.sdk ?? (sdk?.isChosen ? settings.sdk : undefined), retries),

@@ -1,6 +1,6 @@
 /** The settings of the leader lock and of the servers that compete for it. */
 
-import { ms, seconds } from "../../../kernel/time.ts";
+import { seconds } from "../../../kernel/time.ts";
 import { choice, duration, onOff, text } from "../../../parts/settings/setting.ts";
 
 const nameList = {
@@ -47,11 +47,11 @@ export const lockSettings = {
       "Whether one or all of a zone's machines run a database server. Scenario files use all.",
     source: "chosen by the scenario",
   }),
+  // The minimums of these three depend on the name that is used: see `patroni-timeouts.ts`.
   leaderLockTtl: duration({
     native: "ttl",
     bareUnit: "s",
     default: seconds(30),
-    min: ms(100),
     meaning:
       "ttl: how long the primary's leader lock lasts. After it expires, another server can take over.",
     source: "Patroni, dynamic configuration",
@@ -60,7 +60,6 @@ export const lockSettings = {
     native: "loop_wait",
     bareUnit: "s",
     default: seconds(10),
-    min: ms(10),
     meaning:
       "loop_wait: how often Patroni renews the leader lock, replaces synchronous standbys and restarts a crashed server.",
     source: "Patroni, dynamic configuration",
@@ -69,7 +68,6 @@ export const lockSettings = {
     native: "retry_timeout",
     bareUnit: "s",
     default: seconds(10),
-    min: ms(10),
     meaning:
       "retry_timeout: how long a primary retries a renewal of its leader lock before it demotes itself.",
     source: "Patroni, dynamic configuration",

@@ -22,3 +22,18 @@ test("the model's own names allow shorter timeouts", (t) => {
   const texts = { leaderLockTtl: "4s", leaderLockRenewalInterval: "1s", retryTimeout: "1s" };
   t.deepEqual(adjust(texts), { values: "4s 1s 1s", warning: "" });
 });
+
+test("0 is raised to Patroni's minimum, and is an error under the model's own names", (t) => {
+  t.is(adjust({ retry_timeout: "0" }).values, "30s 10s 3s");
+  t.regex(adjust({ retry_timeout: "0" }).warning, /changes retry_timeout from 0s to 3s\.$/);
+  t.is(adjust({ loop_wait: "0" }).values, "30s 1s 10s");
+  t.is(adjust({ ttl: "0" }).values, "20s 1s 9s");
+  for (const [name, min] of [
+    ["leaderLockTtl", "100ms"],
+    ["leaderLockRenewalInterval", "10ms"],
+    ["retryTimeout", "10ms"],
+  ] as const) {
+    const message = `invalid value "0s" for setting ${name}: expected at least ${min}`;
+    t.throws(() => adjust({ [name]: "0s" }), { message });
+  }
+});

@@ -1,20 +1,30 @@
 /** Patroni corrects timeouts that break its rules instead of rejecting them (`config.py`). */
 
-import { type Duration, seconds } from "../../../kernel/time.ts";
+import { type Duration, ms, seconds } from "../../../kernel/time.ts";
+import { SettingValueError } from "../../../parts/settings/setting.ts";
 import { formatDuration } from "../../../parts/text/duration-text.ts";
 import type { Config } from "../settings.ts";
 
 const timeouts = [
-  { name: "leaderLockTtl", native: "ttl", min: seconds(20) },
-  { name: "leaderLockRenewalInterval", native: "loop_wait", min: seconds(1) },
-  { name: "retryTimeout", native: "retry_timeout", min: seconds(3) },
+  { name: "leaderLockTtl", native: "ttl", min: seconds(20), modelMin: ms(100) },
+  { name: "leaderLockRenewalInterval", native: "loop_wait", min: seconds(1), modelMin: ms(10) },
+  { name: "retryTimeout", native: "retry_timeout", min: seconds(3), modelMin: ms(10) },
 ] as const;
 
 /**
- * Applies only if `explicitNames` has one of Patroni's own names. The model's names allow any
- * values, which short scenarios need.
+ * Applies only if `explicitNames` has one of Patroni's own names. The model's names allow values
+ * down to `modelMin`, which short scenarios need.
+ *
+ * @throws SettingValueError for a lower value under one of the model's names
  */
 export function adjustTimeouts(config: Config, explicitNames: readonly string[]): Config {
+  for (const { name, native, modelMin } of timeouts) {
+    const usesModelName = explicitNames.includes(name) && !explicitNames.includes(native);
+    if (!usesModelName || config[name] >= modelMin) continue;
+    throw new SettingValueError(
+      `invalid value "${formatDuration(config[name])}" for setting ${name}: expected at least ${formatDuration(modelMin)}`,
+    );
+  }
   const written = timeouts.filter(({ native }) => explicitNames.includes(native));
   if (written.length === 0) return config;
   const raised = { ...config };

@@ -31,7 +31,7 @@ import {
   readMeasurements,
   recordMeasurement,
 } from "./real-servers/measurements.ts";
-import { planTrial, type TrialPlan } from "./real-servers/plan.ts";
+import { findSystem, planTrial, type TrialPlan } from "./real-servers/plan.ts";
 import type { Summary } from "./real-servers/summary.ts";
 import { findPrograms } from "./requirements.js";
 
@@ -173,6 +173,15 @@ async function measure(job: Job, next: MeasuredCase & { plan: TrialPlan }): Prom
   recordMeasurement(getPath(fileCase), { ...key, versions, trials: [trial] }, replaces);
 }
 
+/** Skips the systems without real servers. If no other is left, planning rejects them instead. */
+function selectMeasurable(cases: readonly MeasuredCase[]): readonly MeasuredCase[] {
+  const measurable = cases.filter(({ fileCase }) => findSystem(fileCase) !== undefined);
+  if (measurable.length === 0) return cases;
+  for (const { label } of cases.filter((each) => !measurable.includes(each)))
+    console.log(`${label}: skipped, because the script has no real servers for this system`);
+  return measurable;
+}
+
 async function measureAll(cases: readonly MeasuredCase[]): Promise<void> {
   const planned = cases.map((each) => ({ ...each, plan: planCase(each) }));
   const systems = planned.map(({ plan }) => plan.system);
@@ -238,7 +247,7 @@ if (flags.offline) {
     const row = readMeasurements(getPath(fileCase)).find((each) => isSameCase(each, key));
     trials.push(...(row?.trials ?? []));
   }
-} else await measureAll(cases);
+} else await measureAll(selectMeasurable(cases));
 
 const measured = cases.filter(({ trials }) => trials.length > 0);
 const agreeing = (flags.offline ? cases : measured).filter(printComparison);

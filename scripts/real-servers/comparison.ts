@@ -16,7 +16,9 @@ export function simulateTrial(scenario: Scenario, seed: number): Summary {
   const system = chosen.system as SystemUnderTest;
   // Cassandra's metrics need only the history, and its checks would double the time.
   const skipsChecks = system.name === "cassandra";
-  const checks = { invariants: [], timing: system.checks.timing };
+  // A fault finds its `leader` by the nodes' status.
+  const { timing, status } = system.checks;
+  const checks = { invariants: [], timing, status };
   const cases = [skipsChecks ? { ...chosen, expect: [], system: { ...system, checks } } : chosen];
   let summary: Summary = {};
   const { recording } = runScenario(applySetupRule({ ...scenario, cases }, {}), {
@@ -51,9 +53,14 @@ export function simulateTrials(fileCase: FileCase): readonly Summary[] {
  */
 export type Tolerances = Readonly<Record<string, number | "any">>;
 
-export const failoverTolerances: Tolerances = { outageSeconds: 0.5, failed: "any", lost: "any" };
+const slack = { requests: 3, seconds: 0.5, latencyMs: 20, waitMs: 1_000 };
 
-const slack = { requests: 3, seconds: 0.5, latencyMs: 20 };
+export const failoverTolerances: Tolerances = {
+  outageSeconds: 0.5,
+  failed: "any",
+  lost: "any",
+  longestWait: slack.waitMs,
+};
 
 export function chooseTolerances(fileCase: FileCase, real: readonly Summary[]): Tolerances {
   if (fileCase.isFailover) return failoverTolerances;
@@ -71,6 +78,7 @@ export function chooseTolerances(fileCase: FileCase, real: readonly Summary[]): 
     ...allow(slack.requests, ["failed", ...counts, "staleReads"]),
     ...allow(slack.seconds, times),
     ...allow(slack.latencyMs, listComparedLatencies(fileCase)),
+    longestWait: slack.waitMs,
   };
 }
 
@@ -88,6 +96,15 @@ const listValues = (trials: readonly Summary[], metric: string): number[] =>
 const getMedian = (trials: readonly Summary[], metric: string): number =>
   getQuantile(listValues(trials, metric), 0.5) ?? 0;
 
+/** Returns the lowest p99 of the trials, which bounds a longest wait that they did not record. */
+function findMinWait(trials: readonly Summary[], metric: string): number | undefined {
+  if (metric !== "longestWait" || trials.some((trial) => metric in trial)) return undefined;
+  const bounds = trials.flatMap(
+    ({ readP99, writeP99 }) => Math.max(readP99 ?? 0, writeP99 ?? 0) || [],
+  );
+  return bounds.length === 0 ? undefined : Math.min(...bounds);
+}
+
 /** Returns the metrics that the real trials recorded and that are outside their tolerance. */
 export function listDisagreements(
   real: readonly Summary[],
@@ -95,7 +112,9 @@ export function listDisagreements(
   tolerances: Tolerances,
 ): string[] {
   return Object.keys(tolerances).filter((metric) => {
-    const [values, median] = [listValues(real, metric), getMedian(model, metric)];
+    const minWait = findMinWait(real, metric);
+    const values = minWait === undefined ? listValues(real, metric) : [minWait, Infinity];
+    const median = getMedian(model, metric);
     const amount = tolerances[metric]!;
     if (values.length === 0) return false;
     if (amount === "any") return values.every((value) => value > 0 !== median > 0);
@@ -108,6 +127,8 @@ const formatValue = (value: number, metric: string): string =>
   metric === "outageSeconds" ? value.toFixed(1) : String(value);
 
 export function formatRange(trials: readonly Summary[], metric: string): string {
+  const minWait = findMinWait(trials, metric);
+  if (minWait !== undefined) return `at least ${minWait}`;
   const values = trials.flatMap((trial) => trial[metric] ?? []);
   if (values.length === 0) return "–";
   const ends = [Math.min(...values), Math.max(...values)].map((end) => formatValue(end, metric));

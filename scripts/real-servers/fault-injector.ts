@@ -44,6 +44,16 @@ export class FaultInjector {
     await this.endAction(fault, servers);
   }
 
+  /** Without a primary, `leader` is the first server that no fault has stopped, as in the model. */
+  listLeaderlessRoles(): readonly string[] {
+    const stopped = [...this.active].flatMap(({ action, targets }) =>
+      action === "pause" || action === "step-down" ? [] : targets,
+    );
+    const names = this.servers.map(({ host }) => host.name);
+    const leader = names.find((name) => !stopped.includes(name));
+    return leader === undefined ? names : [leader, ...names.filter((name) => name !== leader)];
+  }
+
   private async endAction(fault: FaultPlan, servers: readonly ServerProcess[]): Promise<void> {
     const { action } = fault;
     for (const server of action === "step-down" ? [] : servers) {

@@ -78,7 +78,8 @@ export function planTrial(fileCase: FileCase): TrialPlan {
   const { file, caseIndex, name, scenario, chosen, isFailover } = fileCase;
   checkEntry(file, "file");
   checkEntry(file.cases?.[caseIndex] ?? {}, "case");
-  const system = findSystem(fileCase);
+  const system =
+    findSystem(fileCase) ?? reject(`the system of ${name}: use cassandra, mongodb or postgres`);
   const durationMs = scenario.duration / 1_000;
   if (durationMs > limits.durationMs) reject("a duration above 30min");
   const machines = listMachines(fileCase);
@@ -100,18 +101,18 @@ export function planTrial(fileCase: FileCase): TrialPlan {
   };
 }
 
-function findSystem({ chosen: { system }, name }: FileCase): SystemName {
+/** Returns undefined if the script has no real servers for the case's system. */
+export function findSystem({ chosen: { system } }: FileCase): SystemName | undefined {
   if (system.name === "cassandra" || system.name === "mongodb") return system.name;
-  if (findSettingValue(system.settings, "engine") === "postgresql") return "postgres";
-  return reject(`the system of ${name}: use cassandra, mongodb or postgres`);
+  return findSettingValue(system.settings, "engine") === "postgresql" ? "postgres" : undefined;
 }
 
-function checkFaults({ scenario, leader }: FileCase, machines: readonly Machine[]): void {
+function checkFaults({ scenario }: FileCase, machines: readonly Machine[]): void {
   const { faults, duration } = scenario;
   const servers = machines.filter(({ kind }) => kind === "database").map(({ name }) => name);
   for (const fault of faults) {
     const rejectFault = (problem: string) => reject(`${describeFault(fault)}: ${problem}`);
-    planFault(fault, machines, leader ? servers : [], rejectFault);
+    planFault(fault, machines, servers, rejectFault);
     const isOpen = fault.kind === "crash" && getFaultEnd(fault) >= duration;
     if (isOpen && faults.some(({ kind, from }) => kind === "restart" && from > fault.from))
       reject('a restart after a crash without an end: give the crash a "for"');

@@ -7,12 +7,18 @@ import type { Operation } from "../../sim/client/history.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
 import { VirtualClock } from "./clock.test-helper.ts";
 import type { ClientRequest } from "./cluster.ts";
-import { chooseTolerances, failoverTolerances, listDisagreements } from "./comparison.ts";
+import {
+  chooseTolerances,
+  failoverTolerances,
+  formatRange,
+  listDisagreements,
+  simulateTrial,
+} from "./comparison.ts";
 import { expandShorthand } from "./configurations.ts";
 import { planFault } from "./fault-plan.ts";
 import { readFileCases } from "./file-cases.ts";
 import { type Measurement, recordMeasurement } from "./measurements.ts";
-import { planTrial } from "./plan.ts";
+import { findSystem, planTrial } from "./plan.ts";
 import { summarizeRequests, summarizeWrites } from "./summary.ts";
 import { runWorkload } from "./workload.ts";
 
@@ -69,6 +75,30 @@ test("a case gives its own levels, clients and settings to Cassandra", async (t)
   });
 });
 
+test("real servers can apply the quick reference's first file, for the systems that have them", async (t) => {
+  const [, text] = /```yaml\n(.*?)```/s.exec(readFileSync("docs/quick-reference.md", "utf8"))!;
+  const plans = (await readFileCases(text!)).filter(findSystem).map(planTrial);
+  t.deepEqual(
+    plans.map(({ system, settings }) => [system, settings]),
+    [
+      ["cassandra", {}],
+      ["mongodb", {}],
+      ["postgres", { synchronous_mode: false }],
+    ],
+  );
+});
+
+test("the model crashes Cassandra's first node as its leader", async (t) => {
+  const simulateCrash = async (crash: string) => {
+    const faults = [{ at: "1s", crash }];
+    const { scenario } = await readCase({ systems: ["cassandra"], faults, duration: "4s" });
+    return simulateTrial(scenario, 1);
+  };
+  const summary = await simulateCrash("leader");
+  t.true(summary.failed! > 0);
+  t.deepEqual(summary, await simulateCrash("storage-a-1"));
+});
+
 test("a partition blocks only the links between its groups, by the current roles", async (t) => {
   const listBlocked = async (entry: object, receiver: string) => {
     const { faults, machines } = await plan({ faults: [{ at: "5s", for: "5s", ...entry }] });
@@ -88,7 +118,7 @@ test("what real servers cannot apply is rejected by name", async (t) => {
   const withFault = (entry: object) => ({ faults: [{ at: "5s", for: "5s", ...entry }] });
   for (const [changes, message] of [
     [{ systems: ["mysql"] }, /the system of mysql/],
-    [{ systems: ["postgres"] }, /the mode fixed-quorum/],
+    [{ systems: ["postgres:on"] }, /the mode fixed-quorum/],
     [{ settings: { wal_sender_timeout: "5s" } }, /the setting "wal_sender_timeout"/],
     [{ client: { timeout: "1s" } }, /the file key "client"/],
     [{ seed: 7 }, /the file key "seed"/],
@@ -127,6 +157,30 @@ test("counts may differ by 25% or 3 requests, and times count only for many fail
     t.deepEqual(listDisagreements([real], [model], chooseTolerances(fileCase, [real])), [
       ...expected,
     ]);
+});
+
+test("the longest wait is compared, and a trial without it gives its p99 as a lower bound", async (t) => {
+  const fileCase = await readCase({ systems: ["mongodb"], faults: [] });
+  const [recorded, bounded] = [{ longestWait: 60_000 }, { readP99: null, writeP99: 58_000 }];
+  for (const [real, longestWait, expected] of [
+    [recorded, 59_000, []],
+    [recorded, 40_000, ["longestWait"]],
+    [recorded, 80_000, ["longestWait"]],
+    [bounded, 40_000, ["longestWait"]],
+    [bounded, 80_000, []],
+    [{ longestWait: 900 }, 2, []],
+  ] as const)
+    for (const tolerances of [failoverTolerances, chooseTolerances(fileCase, [real])])
+      t.deepEqual(listDisagreements([real], [{ longestWait }], tolerances), [...expected]);
+  t.is(formatRange([bounded], "longestWait"), "at least 58000");
+});
+
+test("the longest wait includes a request that failed", (t) => {
+  const operations = [
+    { ...writes[0]!, process: "client-a-1" },
+    { ...writes[10]!, process: "client-a-1", completed: 6_000_000 as SimTime },
+  ];
+  t.like(summarizeRequests({ operations }, 0 as SimTime), { writeP99: 1, longestWait: 5_000 });
 });
 
 test("a real history shows stale reads and the failures of each zone", async (t) => {

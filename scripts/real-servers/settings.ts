@@ -1,6 +1,7 @@
 /** Translates the settings of a case for real servers and their clients. */
 
 import type { Case } from "../../scenarios/engine/scenario.ts";
+import { findSettingValue } from "../../sim/parts/settings/setting.ts";
 import { parseDuration } from "../../sim/parts/text/duration-text.ts";
 import { didYouMean } from "../../sim/parts/text/nearest.ts";
 
@@ -59,6 +60,13 @@ const clientSettings: Readonly<Record<SystemName, readonly string[]>> = {
   postgres: ["standbyReads"],
 };
 
+/** Patroni lacks the model's default mode, which equals `off` if commits wait for no standby. */
+function findPatroniMode({ system: { settings } }: Case): string {
+  const mode = findSettingValue(settings, "replicationMode")!;
+  const isAsynchronous = findSettingValue(settings, "synchronousStandbys") === "0";
+  return mode === "fixed-quorum" && isAsynchronous ? "off" : mode;
+}
+
 /** Includes the values that the model derives from the user's, such as Patroni's adjusted timers. */
 export function convertSettings(system: SystemName, chosen: Case) {
   const known = conversions[system];
@@ -71,8 +79,8 @@ export function convertSettings(system: SystemName, chosen: Case) {
     const holdsAlready = name === "firstLeader" || (name === "clockError" && toMs(value) === 0);
     if (clientSettings[system].includes(name)) client[name] = value;
     else if (convert !== undefined) {
-      // The model's default mode is not Patroni's.
-      if (!isDefault || nativeName === "synchronous_mode") server[nativeName] = convert(value);
+      if (nativeName === "synchronous_mode") server[nativeName] = convert(findPatroniMode(chosen));
+      else if (!isDefault) server[nativeName] = convert(value);
     } else if (chosen.column?.userSettings?.includes(name) && !holdsAlready)
       reject(`the setting "${nativeName}"${didYouMean(nativeName, Object.keys(known))}`);
   }

@@ -51,7 +51,7 @@ function listRequests(operations: readonly Operation[]): Request[] {
 
 /**
  * Stale reads cover the whole workload. The other metrics start at the first fault, and so do their
- * times, which are in seconds. Latencies are in ms.
+ * times, which are in seconds. Latencies and the longest wait, which includes failed requests, are in ms.
  */
 export function summarizeRequests(history: History, faultAt: SimTime): Summary {
   const all = listRequests(history.operations.filter(({ phase }) => phase === "load"));
@@ -66,6 +66,7 @@ export function summarizeRequests(history: History, faultAt: SimTime): Summary {
     const latencies = served.map(({ latencyMs }) => latencyMs);
     return round(getQuantile(latencies, share));
   };
+  const waits = requests.map(({ latencyMs }) => latencyMs).filter(Number.isFinite);
   // Real clients see no log positions, with which a simulated history would prove more reads stale.
   const operations = history.operations.map(({ position: _, ...rest }) => ({
     ...rest,
@@ -87,6 +88,7 @@ export function summarizeRequests(history: History, faultAt: SimTime): Summary {
     readP99: getLatency(false, 0.99),
     writeP50: getLatency(true, 0.5),
     writeP99: getLatency(true, 0.99),
+    longestWait: round(getQuantile(waits, 1)),
     staleReads: stale.size,
     stalePercent: reads === 0 ? null : Math.round((10_000 * stale.size) / reads) / 100,
     lastStaleRead: round(lastStale && (lastStale.invoked - faultAt) / 1e6),

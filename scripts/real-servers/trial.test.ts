@@ -11,6 +11,8 @@ const [a, b, c] = ["storage-a-1", "storage-b-1", "storage-c-1"] as const;
 interface Behavior {
   /** The target of the crash that follows the restart of the first primary. */
   readonly target?: string;
+  /** Cassandra's mock cluster has no primary. */
+  readonly system?: "postgres" | "cassandra";
   /** What the servers report before that crash. */
   readonly report?: RoleReport;
   /** How long the client's process gets no CPU after it has sent a write. */
@@ -18,9 +20,11 @@ interface Behavior {
 }
 
 /** Runs a trial of 380 writes on mock servers, and returns its result and the crashed servers. */
-async function runMockTrial({ target = "primary", report, getStallMs }: Behavior = {}) {
+async function runMockTrial(behavior: Behavior = {}) {
+  const { target = "primary", system = "postgres", report, getStallMs } = behavior;
+  const settings = system === "postgres" ? { synchronous_mode: "on" } : {};
   const [fileCase] = await readFileCases(`
-    systems: [{ system: postgres, settings: { synchronous_mode: "on" } }]
+    systems: [${JSON.stringify({ system, settings })}]
     topology: { zones: { a: { clients: 0 }, b: { clients: 0 }, c: { clients: 1 } } }
     workload: { rate: 4/s, writes: 100%, keys: 100000 }
     faults:
@@ -53,12 +57,14 @@ async function runMockTrial({ target = "primary", report, getStallMs }: Behavior
   const cluster: Cluster = {
     versions: {},
     servers,
-    primary: {
-      waitUntilHealthy: async () => [a, b, c],
-      waitForPrimary: async () => c,
-      findRoles: async () => reports.shift()!,
-      readWriteIds: async () => ids,
-    },
+    ...(system === "postgres" && {
+      primary: {
+        waitUntilHealthy: async () => [a, b, c],
+        waitForPrimary: async () => c,
+        findRoles: async () => reports.shift()!,
+        readWriteIds: async () => ids,
+      },
+    }),
     connect: async () => ({
       async send({ value }) {
         ids.push(value);
@@ -74,6 +80,10 @@ async function runMockTrial({ target = "primary", report, getStallMs }: Behavior
 
 test("a trial sends every planned write, and its fault hits the current primary", async (t) => {
   t.like(await runMockTrial(), { sent: 380, failed: 0, lost: 0, crashed: [b] });
+});
+
+test("without a primary, a fault on the leader hits the first running server", async (t) => {
+  t.like(await runMockTrial({ system: "cassandra", target: "leader" }), { crashed: [b] });
 });
 
 test("a trial is discarded if its fault may hit a former primary", async (t) => {

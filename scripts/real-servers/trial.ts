@@ -40,8 +40,9 @@ export async function runTrial(
   const tracker = primary && new RoleTracker({ ...primary, servers }, firstRoles);
   const timeline = faults.map(async (fault) => {
     await waitUntil(fault.from - 1_000 * roleTimeoutMs);
-    const roles = (await tracker?.findRoles(fault)) ?? [];
+    const trackedRoles = await tracker?.findRoles(fault);
     await waitUntil(fault.from);
+    const roles = trackedRoles ?? injector.listLeaderlessRoles();
     log(`fault starts: ${describeFault(fault)}; roles: ${roles.join(" ")}`);
     const faultPlan = planFault(fault, machines, roles, (problem) => {
       throw new Error(problem);

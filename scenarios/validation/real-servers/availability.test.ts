@@ -40,16 +40,16 @@ async function compareRow({ name, file, caseIndex, trials }: Row) {
   await setImmediate();
   const fileCase = (await readFileCases(JSON.stringify(file)))[caseIndex]!;
   const model = simulateTrials(fileCase);
+  const compare = (metric: string): string =>
+    `${formatRange(trials, metric)} / ${formatMedian(model, metric)}`;
   const format = (metric: string): string =>
-    trials.some((trial) => metric in trial)
-      ? `${formatRange(trials, metric)} / ${formatMedian(model, metric)}`
-      : "not recorded";
+    trials.some((trial) => metric in trial) ? compare(metric) : "not recorded";
   const differences = listDisagreements(trials, model, chooseTolerances(fileCase, trials));
   return {
     label: `${name}: ${fileCase.name}`,
     system: fileCase.chosen.system.name,
     cells: [trials.length, format("failed"), format("staleReads")],
-    miss: differences.map((metric) => `\`${metric}\` ${format(metric)}`).join("; "),
+    miss: differences.map((metric) => `\`${metric}\` ${compare(metric)}`).join("; "),
   };
 }
 

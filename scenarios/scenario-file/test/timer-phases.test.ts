@@ -14,6 +14,7 @@ for (const [system, roleName, timer, period] of [
   ["dynamo", "load-balancer", "check", ms(500)],
   ["cassandra", "node", "hints", ms(10_000)],
   ["mongodb", "driver", "look", ms(10_000)],
+  ["mongodb", "member", "heartbeats", ms(2_000)],
   ["postgres", "proxy", "look", ms(1_000)],
 ] as const) {
   test(`the seed sets the phase of the ${timer} timer of ${system}, but not its period`, async (t) => {
@@ -70,5 +71,26 @@ duration: 9s`;
     );
     // The Kolmogorov-Smirnov limit for two samples of 40 at the 1% level.
     t.true(Math.max(...gaps) < 0.364, `${early} and ${late}`);
+  });
+}
+
+for (const system of ["dynamodb", "dynamo", "cassandra", "mongodb", "postgres", "mysql"]) {
+  test(`${system} has the same median and worst outage after a crash at 1 s and at 31 s [slow]`, async (t) => {
+    t.timeout(600_000);
+    const measure = async (at: number) => {
+      const text = `systems: [${system}]
+workload: { rate: 5/s, writes: 100%, keys: 10 }
+faults: [{ at: ${at}s, crash: leader }]
+duration: ${at + 44}s`;
+      const outages: number[] = [];
+      for (const seed of listSeeds(100))
+        outages.push((await runEachSystem(text, seed))[0]!.metric("longestOutage"));
+      outages.sort((one, other) => one - other);
+      return { median: outages[49]!, worst: outages[99]! };
+    };
+    const [early, late] = [await measure(1), await measure(31)];
+    t.log({ early, late });
+    for (const statistic of ["median", "worst"] as const)
+      t.true(Math.abs(early[statistic] - late[statistic]) <= 0.15 * late[statistic], statistic);
   });
 }

@@ -106,8 +106,8 @@ test("the jitter of a takeover is at most 15% of one election timeout, regardles
     { noopInterval: seconds(60) },
   );
   set.kill("b");
-  // The takeover is planned in the heartbeat round at 4 s, and starts 20 s + 1.5 s later.
-  set.run(25.4);
+  // The takeover is planned in the heartbeat round at 2 s, and starts 20 s + 1.5 s later.
+  set.run(23.4);
   t.false(set.marks.includes("c priority-takeover"));
   set.run(0.2);
   t.true(set.marks.includes("c priority-takeover"));

@@ -19,6 +19,7 @@ import {
 } from "../retries/in-flight.ts";
 import { createSessionPool } from "../retries/retryable-writes.ts";
 import { checkOutConnections, sendHandshakes } from "./connection-pool.ts";
+import { onConnectTimer, openConnection } from "./pending-connections.ts";
 import {
   acceptRequest,
   checkAndRecordDuplicate,
@@ -94,6 +95,7 @@ export const clientDriver: Role<DriverState, MongoMessage, never, DriverSetup> =
     else if (event.timer === "give-up") rejectTimedOutRequests(state, event.at, effects);
     else if (event.timer === "socket") onSocketTimer(sender);
     else if (event.timer === "handshake") sendHandshakes(sender);
+    else if (event.timer === "connect") onConnectTimer(sender);
     else if (event.timer === "ping") sendPings(sender);
     else onMonitorTimer(sender);
     if (state.waiting.length > 0) runMonitors(sender);
@@ -159,7 +161,8 @@ function routeRequest(
   const preference = getReadPreference(request, state.setup.config);
   const to = selectMember(state, preference, effects, state);
   if (to === undefined) return enqueueRequest(state, queued, effects);
-  if (!checkOutConnections({ state, at, effects }, queued, [to])) return;
+  if (!checkOutConnections({ state, at, effects }, queued, [to]))
+    return openConnection({ state, at, effects }, state.connections.get(to)!, queued);
   state.turn += 1;
   const { turn: sequenceNumber } = state;
   const bytes = "bytes" in request ? request.bytes : 0;

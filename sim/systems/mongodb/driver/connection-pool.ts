@@ -9,12 +9,22 @@ import { type LocalTime, ms, seconds } from "../../../kernel/time.ts";
 import type { MongoMessage } from "../messages.ts";
 import type { QueuedRequest } from "./request-queue.ts";
 
+interface PendingConnection {
+  /** It may have stopped waiting, because it was canceled or another connection became idle. */
+  readonly queued: QueuedRequest;
+  readonly deadline: LocalTime;
+}
+
 export interface ConnectionPool {
+  /** A pool is paused from its monitor's timeout until that monitor finds the member again. */
+  status: "ready" | "paused";
   idle: number;
   /** When the first request since the member's last response was sent. */
   silentSince: LocalTime | undefined;
   /** The requests that wait for a handshake. One hello stands for all of their handshakes. */
   readonly waiting: QueuedRequest[];
+  /** The connections that a driver is opening, oldest first. A router does not track them. */
+  pending: PendingConnection[];
 }
 
 /** A driver or router while it handles one event. */
@@ -59,8 +69,8 @@ export function checkOutConnections(
 
 /** Sends a hello to each member for which requests wait, and repeats it until none does. */
 export function sendHandshakes({ state, effects }: Pick<PoolOwner, "state" | "effects">): void {
-  for (const [member, { waiting }] of state.connections) {
-    if (waiting.length === 0) continue;
+  for (const [member, { status, waiting }] of state.connections) {
+    if (status === "paused" || waiting.length === 0) continue;
     effects.send(member, { kind: "hello" });
     effects.setTimer("handshake", handshakeInterval, handshakeInterval);
   }
@@ -77,12 +87,23 @@ export function checkInConnection({ state, at, route }: PoolOwner, member: Addre
 
 /** The member has responded to a hello, so every waiting request has a new connection. */
 export function completeHandshakes(owner: PoolOwner, member: Address): void {
-  const { waiting } = owner.state.connections.get(member)!;
-  for (let count = waiting.length; count > 0; count--) checkInConnection(owner, member);
+  const pool = owner.state.connections.get(member)!;
+  pool.status = "ready";
+  pool.pending = [];
+  for (let count = pool.waiting.length; count > 0; count--) checkInConnection(owner, member);
 }
 
 export const createConnectionPool = (): ConnectionPool => ({
+  status: "ready",
   idle: 0,
   silentSince: undefined,
   waiting: [],
+  pending: [],
 });
+
+/** A monitor's timeout does not interrupt pending connections, so their requests keep waiting. */
+export function createPausedPool({ waiting, pending }: ConnectionPool): ConnectionPool {
+  const connecting = new Set(pending.map(({ queued }) => queued));
+  const kept = waiting.filter((queued) => connecting.has(queued));
+  return { ...createConnectionPool(), status: "paused", waiting: kept, pending };
+}

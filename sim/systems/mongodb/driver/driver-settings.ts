@@ -43,7 +43,7 @@ export const driverSettings = {
     bareUnit: "ms",
     min: ms(10),
     meaning:
-      "How long a driver waits for a member's overdue report before it interrupts the requests that wait for that member.",
+      "How long a driver waits for a new connection, and for a member's overdue report before it interrupts the requests that were sent to that member.",
     source: "Node.js driver default for connectTimeoutMS; the specification's is 10 s",
   }),
 } as const;

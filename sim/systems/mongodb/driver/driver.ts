@@ -44,7 +44,7 @@ export function mongodbDriver(settings: readonly EffectiveSetting[]): Driver {
         timeout: {
           default: seconds(75),
           source:
-            "assumption: a real application has no time limit by default, but a simulated client needs one; longer than a silent member (40 s) and server selection (30 s) together",
+            "assumption: a real application has no time limit by default, but a simulated client needs one; longer than a request can wait for a silent member (70 s with a pending connection)",
         },
         attempts: {
           default: 1,

@@ -7,7 +7,12 @@
 import type { Address, AnyMessage, Disconnect } from "../../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../../kernel/time.ts";
 import type { HelloReply } from "../messages.ts";
-import { closeConnections, type InFlightState, type Sender } from "../retries/in-flight.ts";
+import {
+  type CloseCause,
+  closeConnections,
+  type InFlightState,
+  type Sender,
+} from "../retries/in-flight.ts";
 import { completeHandshakes, createConnectionPool } from "./connection-pool.ts";
 import { monitorInterval } from "./driver-settings.ts";
 import { retryQueuedRequests, rotateDuplicateFilter } from "./request-queue.ts";
@@ -72,7 +77,7 @@ export function runMonitors(sender: MonitoringSender): void {
     if (deadline === undefined || at < deadline) continue;
     effects.mark("monitor-timed-out");
     effects.disconnect(member);
-    failMember(sender, member);
+    failMember(sender, member, "monitor-timeout");
     state.monitors.get(member)!.isReconnecting = true;
   }
   let timerDeadline = Number.POSITIVE_INFINITY;
@@ -128,7 +133,7 @@ export function onHelloReply(sender: MonitoringSender, from: Address, reply: Hel
   monitor.isReconnecting &&= false;
   noteRoundTrip(sender, from, reply);
   // If no connection error was seen, only the reply shows that the member has restarted.
-  if (noteHello(getView(from), from, reply, at)) closeConnections(sender, from);
+  if (noteHello(getView(from), from, reply, at)) closeConnections(sender, from, "reset");
   completeHandshakes(sender, from);
   retryQueuedRequests(state, at, effects, route);
 }
@@ -143,16 +148,16 @@ export const getLastSynTime = ({ setup }: MonitorState, sent: AnyMessage): Durat
 export function onNetworkError(sender: MonitoringSender, { peer, unsent }: Disconnect): void {
   // After its last SYN, a check still waits for its deadline.
   if (unsent !== undefined || !sender.state.monitors.has(peer)) return;
-  failMember(sender, peer);
+  failMember(sender, peer, "reset");
   runMonitors(sender);
 }
 
 /** Fails the member's requests. If the member was reachable, it is checked again at once. */
-function failMember(sender: MonitoringSender, member: Address): void {
+function failMember(sender: MonitoringSender, member: Address, cause: CloseCause): void {
   const view = sender.getView(member);
   const checkedAt = view.servers.has(member) ? neverChecked : sender.at;
   sender.state.monitors.set(member, { checkedAt, deadline: undefined });
   sender.state.roundTrips.delete(member);
   markUnknown(view, member);
-  closeConnections(sender, member);
+  closeConnections(sender, member, cause);
 }

@@ -12,6 +12,7 @@ import {
   type ConnectionPool,
   checkInConnection,
   createConnectionPool,
+  createPausedPool,
   type PoolOwner,
 } from "../driver/connection-pool.ts";
 import {
@@ -178,19 +179,26 @@ function isRetryable({ request, retryable }: QueuedRequest, { retryReads }: Conf
   return isPlainRead(request) ? retryReads : retryable !== undefined;
 }
 
-/** Clears a member's pool, which fails its attempts and the requests that wait for a connection. */
-export function closeConnections(sender: Sender, closed: Address): void {
+export type CloseCause = "reset" | "monitor-timeout";
+
+/** Clears a member's pool, which fails its attempts and the waiting requests that it does not keep. */
+export function closeConnections(sender: Sender, closed: Address, cause: CloseCause): void {
   const { connections, inFlight } = sender.state;
-  const { waiting } = connections.get(closed)!;
-  connections.set(closed, createConnectionPool());
+  const pool = connections.get(closed)!;
+  const cleared = cause === "reset" ? createConnectionPool() : createPausedPool(pool);
+  const kept = new Set(cleared.waiting);
+  connections.set(closed, cleared);
   for (const attempt of [...inFlight.values()]) {
     if (attempt.targets.some(({ member }) => member === closed))
       failAttempt(sender, attempt, "network-error");
   }
-  for (const queued of waiting) {
-    const { request } = queued.request;
-    endAttempt(sender, { queued }, { kind: "rejected", request, reason: "network-error" });
-  }
+  for (const queued of pool.waiting) if (!kept.has(queued)) failCheckOut(sender, queued);
+}
+
+/** Ends an attempt that got no connection, and so had no effect. */
+export function failCheckOut(sender: Sender, queued: QueuedRequest): void {
+  const { request } = queued.request;
+  endAttempt(sender, { queued }, { kind: "rejected", request, reason: "network-error" });
 }
 
 export function onSocketTimer(sender: Sender): void {

@@ -30,13 +30,16 @@ async function runFile(fault: string, { seed = 1, rate = 10, duration = 50, more
 const isBetween = (value: number, min: number, max: number) => value >= min && value <= max;
 const healthy = { verdict: "holds", failed: 0, failovers: 0 };
 
-/** Each fault with the ranges of its outage and of its longest request. */
+/**
+ * Each fault with the ranges of its outage and of its longest request. On real servers, the longest
+ * request took 49 s when a crash lasted 44 s.
+ */
 const primaryFaults = [
   ["kill", [9.5, 11.7], [9.5, 11.7]],
   ["restart", [0, 0.5], [0, 0.5]],
-  ["crash", [16.5, 24], [30, 42.1]],
-  ["pause", [16.5, 24], [30, 42.1]],
-  ["isolate", [16.5, 24], [30, 42.1]],
+  ["crash", [16.5, 24], [42.1, 50]],
+  ["pause", [16.5, 24], [42.1, 50]],
+  ["isolate", [16.5, 24], [42.1, 50]],
 ] as const;
 
 for (const [kind, [minOutage, maxOutage], [minWait, maxWait]] of primaryFaults) {
@@ -61,7 +64,7 @@ test("after a silent failover, writes complete only every 2 s until 35 s [slow]"
   const times = requests
     .filter(({ kind, outcome }) => kind === "put" && outcome === "ok")
     .map(({ completed }) => completed! / seconds(1))
-    .filter((time) => time > 24)
+    .filter((time) => time > 24 && time < 40)
     .sort((one, other) => one - other);
   const gaps = times.slice(1).map((end, index) => ({ end, length: end - times[index]! }));
   const stalls = gaps.filter(({ length }) => length > 1.5);
@@ -77,8 +80,9 @@ test("a silent failover waits for the sync source, and sometimes for a second he
     const { summary, outage, result, requests } = await runFile(fault, { seed, duration: 90 });
     t.deepEqual(summary, { ...healthy, failovers: 1 });
     t.true(isBetween(outage, 16.5, 24), `seed ${seed}: ${outage} s`);
-    const { phases, causes } = result.facts!.outage!;
-    slowPhases.add(phases!.takeover > seconds(5) ? "catch-up" : "replication");
+    const { causes } = result.facts!.outage!;
+    const takeover = causes!.find(({ reason }) => reason === "takeover")!;
+    slowPhases.add(takeover.until - takeover.from > seconds(5) ? "catch-up" : "replication");
     // A driver without a primary polls every 500 ms, and its next write then arrives within 10 ms.
     for (const { from, until } of causes!.filter(({ reason }) => reason === "retries")) {
       const { invoked } = requests.find(

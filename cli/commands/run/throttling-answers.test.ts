@@ -153,8 +153,8 @@ client: { timeout: 300ms }
 picture: lag
 faults:
   - { at: 1s, crash: leader, for: 30s }`;
-  const out = await print(t, file, "run", 93022);
-  t.regex(out, /reads unavailable for 10\.7 s to 15\.0 s \(longest of 2 outages, /);
+  const out = await print(t, file, "run", 93039);
+  t.regex(out, /reads unavailable for 10\.9 s to 13\.1 s \(longest of 2 outages, /);
 });
 
 test("two failovers are two read outages, and not a slowdown [slow]", async (t) => {

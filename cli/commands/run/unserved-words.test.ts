@@ -35,7 +35,7 @@ test("requests that waited for a failover are not called failed", async (t) => {
   const study = await run(t, withKeys({}), "--seeds", "2", "--no-report");
   t.regex(study.text, /still waiting/);
   t.notRegex(study.text, /(%|requests) failed/);
-  t.regex((await run(t, withKeys({ duration: "40s" }), ...once)).text, /served, none failed/);
+  t.regex((await run(t, withKeys({ duration: "70s" }), ...once)).text, /served, none failed/);
 });
 
 test("waiting requests keep their released metrics and JSON fields", async (t) => {

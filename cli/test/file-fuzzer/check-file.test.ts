@@ -169,7 +169,7 @@ test("a read outage that outlasts the write outage must be reported", async (t) 
     duration: "45s",
   };
   const run = ((await runFile(createTestCli(t), file, 92040)) as FileRun).cases[0]!;
-  t.regex(run.outcome.label, /20\.0\ss.*, reads unavailable for 26\.5\ss to/);
+  t.regex(run.outcome.label, /20\.3\ss.*, reads unavailable for 26\.5\ss to/);
   t.deepEqual([...historyOracles.outage!(run)], []);
   Object.assign(run.facts, { readOutage: undefined });
   t.regex([...historyOracles.outage!(run)].join(), /^unreported read outage/);

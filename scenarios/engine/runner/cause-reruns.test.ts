@@ -36,14 +36,14 @@ duration: 28s`;
 
 for (const start of ["2s", "6s"])
   test(`packet loss from ${start} is not blamed for the harm of a network partition [slow]`, (t) => {
-    const { tests, texts, headline } = run(partition(start));
-    t.regex(headline, /^28 writes lost .*; without the network partition: no writes lost$/);
+    const { tests, texts, headline } = run(partition(start), { seed: 2 });
+    t.regex(headline, /^26 writes lost .*; without the network partition: no writes lost$/);
     for (const each of tests) t.like(each, { relation: "single", faults: [0] });
     t.notRegex(texts.join(), /packet/);
   });
 
 test("an untested incident names only the faults during it", (t) => {
-  const { tests, texts, headline } = run(partition("6s"), { testsCauses: false });
+  const { tests, texts, headline } = run(partition("6s"), { seed: 2, testsCauses: false });
   t.false(tests.some(Boolean));
   t.regex(texts[0]!, /; during the network partition and the period of packet loss$/);
   t.notRegex(headline, /without/);

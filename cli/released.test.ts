@@ -19,7 +19,7 @@ import { parseRunFile, type RunFile } from "./run-store/run-file.ts";
 import { readInputFile } from "./run-store/store.ts";
 
 /** The files of this and later versions replay as identical. Raise it when a model changes. */
-const sameModelSince = "0.10.0";
+const sameModelSince = "0.11.0";
 
 const root = fileURLToPath(new URL("test/released/", import.meta.url));
 const names = readdirSync(root, { recursive: true, withFileTypes: true })

@@ -90,9 +90,10 @@ cases:
       .map((text) => text ?? "–")
       .join();
   t.regex(read("Write outage in east"), /^(59|60)\.\d s,63\.\d s$/);
-  t.regex(read("Write outage in west"), /^60\.\d s,18\.\d s$/);
+  t.regex(read("Write outage in west"), /^60\.\d s,17\.\d s$/);
   t.is(read("Not served while partitioned in east"), "100 %,100 %");
-  t.is(read("Not served while partitioned in west"), "100 %,None");
+  // A few requests wait for pending connections to the old primary until the partition has ended.
+  t.is(read("Not served while partitioned in west"), "100 %,2.81 %");
   t.deepEqual(scorecard.notes, []);
 });
 

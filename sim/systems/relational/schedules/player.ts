@@ -77,7 +77,7 @@ class Player {
     this.steps = steps;
     this.options = options;
     this.config = configure({
-      synchronousStandbys: 0,
+      lockService: "shared",
       idleInTransactionTimeout: unlimited,
       ...(options.engine === "postgresql" && { lockTimeout: unlimited }),
       ...options.config,

@@ -12,7 +12,7 @@ const files = {
   "failover.yaml": `question: How long do writes stop when the leader crashes?
 systems: [dynamodb, mongodb:majority]
 ${crash}
-duration: 20s`,
+duration: 25s`,
   "slo.yaml": `question: Does a failover stay within our SLO?
 systems: dynamodb
 ${crash}

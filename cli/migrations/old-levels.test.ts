@@ -1,7 +1,9 @@
+import { readFileSync } from "node:fs";
 import test from "ava";
 import { getSettingValues } from "../../properties/contracts/system-checks.ts";
 import { editScenario } from "../../scenarios/engine/overrides/edit-scenario.ts";
 import { scenario } from "../../scenarios/engine/scenario.ts";
+import { simulateQuietly } from "../../scenarios/engine/testing/simulate.ts";
 import { parseScenario } from "../../scenarios/scenario-file/scenario-file.ts";
 import { cassandra } from "../../scenarios/systems/cassandra.ts";
 import { relational } from "../../scenarios/systems/relational.ts";
@@ -48,6 +50,19 @@ for (const [name, text, expected] of [
     t.deepEqual(changes, expected);
     await editScenario(file, changes);
   });
+
+test("a counter of 0.10.0 keeps its events on the models that have not changed [check]", async (t) => {
+  const path = new URL("../test/released/0.10.0/counter.json", import.meta.url);
+  const stored = JSON.parse(readFileSync(path, "utf8"));
+  const file = await parseScenario(stored.inputs.text);
+  const migrated = await editScenario(file, listOldLevels(file, { changes: {} }));
+  const [mongodb, ...others] = simulateQuietly(migrated, { seed: stored.seed }).cases;
+  t.is(mongodb!.system, "mongodb");
+  t.deepEqual(
+    others.map(({ fingerprint }) => fingerprint),
+    stored.cases.slice(1).map(({ fingerprint }: { fingerprint: string }) => fingerprint),
+  );
+});
 
 test("a link of 0.10.0 gets its old level, and a new one does not", async (t) => {
   const parse = async (text: string, changes = {}) =>

@@ -202,7 +202,7 @@ test("--set goes to one database by prefix, or to all that have the setting", as
   t.deepEqual(systems.dynamo.setup.settings, { gossipInterval: "3s" });
   t.like(systems["cassandra:ONE"].setup.settings, { gossipInterval: "2s" });
   t.regex(systems["cassandra:ONE"].setup.settings.gcGrace, /^(60s|1m(in)?)$/);
-  t.deepEqual(systems["postgres:on"].setup.settings, { lockService: "dedicated" });
+  t.deepEqual(systems["postgres:on"].setup.settings, { synchronousStandbys: "1" });
 });
 
 test("a setting that reaches no column, or contradicts one, is rejected", async (t) => {

@@ -134,14 +134,11 @@ duration: 1s`,
 });
 
 test("eventual reads are not called linearizable", async (t) => {
-  const runWith = (requests: string) =>
-    run(
-      t,
-      `systems: dynamodb\nworkload: {rate: 10/s, keys: 3, reads: eventual, requests: ${requests}}\nduration: 2s`,
-    );
-  t.regex((await runWith("{get: 1, put: 1}")).text, /consistency no stale reads/);
+  const runWith = (reads: string) =>
+    run(t, `systems: dynamodb\nworkload: {rate: 10/s, keys: 3, ${reads}}\nduration: 2s`);
+  t.regex((await runWith("reads: eventual")).text, /consistency no stale reads/);
   t.regex(
-    (await runWith("{get: 1, put-if-unchanged: 1}")).text,
+    (await runWith("strongReads: 50%")).text,
     /consistency no stale reads seen \(not guaranteed, .*; strong reads linearizable\)/,
   );
 });

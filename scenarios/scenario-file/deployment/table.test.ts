@@ -104,7 +104,9 @@ test("other databases get the index, or the reason why not", async (t) => {
   const { cases, omitted } = await parseScenario(`systems: [dynamo, cassandra:QUORUM, postgres]
 table: {sortKey: day, indexes: [{partitionKey: state}]}
 workload: {requests: [put, query], index: by-state, items: 0}`);
-  t.deepEqual(omitted, [{ name: "dynamo", reason: "its model has no indexes" }]);
+  t.deepEqual(omitted, [
+    { name: "dynamo", reason: "its model has no indexes", hasExpectations: false },
+  ]);
   t.deepEqual(
     cases.map(({ lacks }) => lacks!.map(({ feature }) => feature)),
     [
@@ -121,7 +123,9 @@ test("a step-down leaves out only the systems without a leader", async (t) => {
   const { cases, omitted } = await parseScenario(
     "systems: [cassandra, mongodb]\nfaults: [{at: 1s, step-down: leader}]",
   );
-  t.deepEqual(omitted, [{ name: "cassandra", reason: "it has no leader that could step down" }]);
+  t.deepEqual(omitted, [
+    { name: "cassandra", reason: "it has no leader that could step down", hasExpectations: false },
+  ]);
   t.is(cases.length, 1);
 });
 

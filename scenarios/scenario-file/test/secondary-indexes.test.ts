@@ -22,5 +22,7 @@ for (const [systems, write] of [
 
 test("Dynamo is left out of a file that queries an index", async (t) => {
   const { omitted } = await parseScenario(createFile("dynamo, mongodb", "put"));
-  t.deepEqual(omitted, [{ name: "dynamo", reason: "its model has no indexes" }]);
+  t.deepEqual(omitted, [
+    { name: "dynamo", reason: "its model has no indexes", hasExpectations: false },
+  ]);
 });

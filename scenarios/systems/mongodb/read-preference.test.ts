@@ -111,7 +111,8 @@ for (const [name, keys, workload, settings, expected] of [
   ],
   ["no weak level", "", "", { ...secondary, eventualReadLevel: "linearizable" }, isStrong],
   ["no reads", "", "writes: 100%", secondary, /no effect, because no request reads/],
-  ["increments", "", "requests: read-then-put", secondary, isStrong],
+  ["increments", "", "requests: read-then-put", secondary, /^eventual$/],
+  ["strong increments", "", "requests: read-then-put, reads: strong", secondary, isStrong],
   [
     "a check of strong reads",
     "expect: { holds: strong-reads-linearizable }",

@@ -38,7 +38,7 @@ test("a closed loop has workers with think time", (t) => {
   });
   t.deepEqual(load.arrivals, { kind: "closed", perClient: 4, think: constant(ms(5)) });
   t.false(load.retries);
-  t.is(load.reads, "strong");
+  t.is(load.reads, undefined);
 });
 
 test("a recorded workload is distinguished from a generated one", (t) => {

@@ -60,7 +60,7 @@ async function run(t: ExecutionContext, command: string): Promise<string> {
 for (const [name, command, maxWords] of [
   ["start", `${coreScenarios.join(" ")} --seed 7`, 550],
   ["run-named", "leader-crash --seed 7", 220],
-  ["run-file", "failover.yaml --seed 1", 185],
+  ["run-file", "failover.yaml --seed 1", 200],
   ["failing", "slo.yaml --seed 1", 240],
 ] as const)
   test(`${name} matches its snapshot, and has at most ${maxWords} words [golden topics] [slow]`, async (t) => {

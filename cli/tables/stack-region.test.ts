@@ -79,6 +79,16 @@ ${writeUnits('!FindInMap [Units, !Ref "AWS::Region", write]')}`;
   t.regex(await plan(t, template, ...inRegion("us-east-1")), /^answer: Yes\./);
   t.regex(await plan(t, template, ...inRegion("eu-west-1")), /^answer: No\. 75 %/);
   t.regex(await plan(t, template, "--parameter", "aws::region=a"), /did you mean AWS::Region\?/);
+  t.regex(await plan(t, template, ...inRegion("sa-east-1")), /"sa-east-1".*Mappings has no such/);
+});
+
+test("a condition on a part of the Region's name is decided by the parameter", async (t) => {
+  const template = `Conditions:
+  InEurope: !Equals [!Select [0, !Split ["-", !Ref "AWS::Region"]], eu]
+${writeUnits("!If [InEurope, 100, 5]")}`;
+  t.regex(await plan(t, template), /^answer: Unknown\..*--parameter AWS::Region/);
+  t.regex(await plan(t, template, ...inRegion("eu-west-1")), /^answer: Yes\./);
+  t.regex(await plan(t, template, ...inRegion("us-east-1")), /^answer: No\. 75 %/);
 });
 
 const withResource = (type: string, properties: string) =>

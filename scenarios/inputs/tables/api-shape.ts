@@ -148,9 +148,12 @@ function parseOptionalNumber(object: JsonObject, name: string, label: string): n
     ? "a variable with a default or a value in terraform.tfvars"
     : "a parameter with a default";
   const [, variable] = /\$\{env:(\w+)/.exec(String(value)) ?? [];
+  const keys = asObject(value)["Fn::FindInMap"];
   const remedy = variable
     ? `--parameter ${variable}=VALUE sets it`
-    : "--parameter NAME=VALUE sets AWS::Region or one that the file declares";
+    : Array.isArray(keys) && !keys.some(isUnresolved)
+      ? "Mappings has no such entry"
+      : "--parameter NAME=VALUE sets AWS::Region or one that the file declares";
   const hint = isUnresolved(value) ? ` (${remedy})` : "";
   throw new InputError(
     `${label}: invalid ${name} ${quote(value)}: expected a number, or ${source}${hint}`,

@@ -49,16 +49,25 @@ export function createResolver(
       return resolve(isTrue(condition) ? one : other);
     },
     "Fn::FindInMap": (argument) => {
-      const [map, first, second] = asList(argument).map((each) => String(resolve(each)));
+      const keys = asList(argument).map(resolve);
+      const [map, first, second] = keys.map(String);
       const found = asObject(asObject(asObject(template.Mappings)[map!])[first!])[second!];
       context.noteSources?.(["Mappings", map!, first!, second!], note);
-      return found === undefined ? { "Fn::FindInMap": argument } : found;
+      return found === undefined ? { "Fn::FindInMap": keys } : found;
     },
     "Fn::Select": (argument) => {
       const [position, list] = asList(argument).map(resolve);
       return (
-        (Array.isArray(list) ? list[Number(position)] : undefined) ?? { "Fn::Select": argument }
+        (Array.isArray(list) ? list[Number(position)] : undefined) ?? {
+          "Fn::Select": [position, list],
+        }
       );
+    },
+    "Fn::Split": (argument) => {
+      const [delimiter, text] = asList(argument).map(resolve);
+      return typeof text === "string" && !isUnresolved(text)
+        ? text.split(String(delimiter))
+        : { "Fn::Split": [delimiter, text] };
     },
     "Fn::Sub": (argument) => {
       const [text, variables] = Array.isArray(argument) ? argument : [argument];

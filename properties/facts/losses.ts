@@ -98,7 +98,10 @@ function explainLoss(kind: LossKind, result: MeasuredWrites): string | undefined
         ? undefined
         : explainOverwrites(overwrites);
     case "lost-additions":
-      return failures.find(({ aspect }) => aspect === "loss")?.because;
+      return (
+        failures.find(({ aspect }) => aspect === "loss")?.because ??
+        (result.lost.length === 0 ? "another put replaced the set without them" : undefined)
+      );
     case "missing":
     case "undone-deletes":
       return (

@@ -1,3 +1,4 @@
+import { findCartAdditions } from "../history-analysis/cart-changes.ts";
 /** Metrics that show the effect of API choices, such as read consistency and conditional writes. */
 
 import type { History, Operation } from "../../sim/client/history.ts";
@@ -40,6 +41,16 @@ export function computeRequestMetrics(history: History): Measures {
     ...(lost === undefined ? {} : { lostIncrements: { value: lost, unit: "count" } }),
     ...(repeats === undefined ? {} : { appliedTwice: { value: repeats, unit: "count" } }),
     ...(overwritten === 0 ? {} : { lostUpdates: { value: overwritten, unit: "count" } }),
+    ...(history.scopes?.hasSets && measureAdditions(history)),
+  };
+}
+
+function measureAdditions(history: History): Measures {
+  const { additions, lost } = findCartAdditions(history);
+  if (additions.length === 0) return {};
+  return {
+    additions: { value: additions.length, unit: "count" },
+    lostSetAdditions: { value: lost.length / additions.length, unit: "share" },
   };
 }
 

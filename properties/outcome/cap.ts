@@ -16,7 +16,11 @@ export function isConsistent({ linearizability, writes, staleness, queries }: Ca
     staleness?.share ||
     queries?.some(({ stale }) => stale > 0) ||
     // Clients can also overwrite each other's updates in a linearizable store.
-    writes.losses.some(({ kind }) => kind !== "lost-updates");
+    writes.losses.some(
+      ({ kind }) =>
+        kind !== "lost-updates" &&
+        (kind !== "lost-additions" || linearizability?.verdict !== "holds"),
+    );
   return isViolated ? false : linearizability?.verdict === "holds" || undefined;
 }
 

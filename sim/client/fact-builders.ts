@@ -57,6 +57,7 @@ export function createInvokedFact(
   if (tenant !== undefined) fact.tenant = tenant;
   if (pageOf !== undefined) fact.pageOf = pageOf;
   if (call?.kind === "get" && (nextWrite ?? call.move) !== undefined) fact.startsWrite = true;
+  if (call?.kind === "put" && call.change !== undefined) fact.changesSet = true;
   return fact;
 }
 

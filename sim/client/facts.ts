@@ -35,6 +35,8 @@ export interface Invoked {
   readonly pageOf?: RequestId;
   /** Set for the read of a read-modify-write. */
   readonly startsWrite?: true;
+  /** Set for a put that adds to a set or removes from it. */
+  readonly changesSet?: true;
 }
 
 /** An interactive transaction as it appears in the history. Its steps are recorded later. */

@@ -1,9 +1,7 @@
-import type { History } from "../../../../sim/client/history.ts";
-import { toSeconds } from "../../../../sim/kernel/time.ts";
-import { counted } from "../../../../sim/parts/text/counted.ts";
-import { createUnknownFinding, defineHistoryCheck } from "../../../contracts/property.ts";
-import { findFinalReads } from "../../../history-analysis/final-values.ts";
-import { type CartChange, getCartItems, listCartChanges } from "./cart-changes.ts";
+import { toSeconds } from "../../../sim/kernel/time.ts";
+import { counted } from "../../../sim/parts/text/counted.ts";
+import { createUnknownFinding, defineHistoryCheck } from "../../contracts/property.ts";
+import { findCartAdditions } from "../../history-analysis/cart-changes.ts";
 
 export const setAdditionsSurvive = defineHistoryCheck({
   needsAudit: true,
@@ -32,30 +30,3 @@ export const setAdditionsSurvive = defineHistoryCheck({
     };
   },
 });
-
-/**
- * Finds the additions that were never removed, in carts that have a final read, and those among
- * them that the final read lacks.
- */
-export function findCartAdditions(history: History): {
-  readonly additions: readonly CartChange[];
-  readonly lost: readonly CartChange[];
-} {
-  const finalCarts = new Map(
-    [...findFinalReads(history)].map(([key, read]) => [key, getCartItems(read)]),
-  );
-  const additions = [...listCartChanges(history)].flatMap(([key, changes]) => {
-    const removed = new Set(
-      changes.filter(({ isAdded }) => !isAdded).map(({ thing: cartItem }) => cartItem),
-    );
-    return changes.filter(
-      ({ thing: cartItem, isAdded }) => isAdded && finalCarts.has(key) && !removed.has(cartItem),
-    );
-  });
-  return {
-    additions,
-    lost: additions.filter(
-      ({ thing: cartItem, write }) => !finalCarts.get(write.key)!.has(cartItem),
-    ),
-  };
-}

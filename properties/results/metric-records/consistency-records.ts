@@ -145,7 +145,7 @@ export const consistency = {
       description: "Writes that were replaced from a Region that had not received them.",
     },
   ),
-  lostSetAdditions: share("set additions lost", only("dynamo"), damage, { states: "loss" }),
+  lostSetAdditions: share("set additions lost", damage, { states: "loss" }),
   siblingReads: count("reads with siblings", only("dynamo"), { states: "staleness" }),
   lostIncrements: count("increments lost", damage, compared, {
     description: "Acknowledged increments that are missing at the end of the run.",
@@ -169,7 +169,7 @@ export const consistency = {
   indexNonMonotonicReadRate: share("non-monotonic index reads", harmful),
   monotonicWritesViolations: count("monotonic-writes violations", damage),
   documentsCountedTwice: count("documents counted twice", only("mongodb"), damage),
-  additions: count("set additions", only("dynamo")),
+  additions: count("set additions"),
   writesCheckedForOrder: count("writes checked for order", dynamodb),
   maxSiblingsPerKey: count("max siblings per key", only("dynamo")),
   writesReadBack: count("writes checked for loss", higher, {

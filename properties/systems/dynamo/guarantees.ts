@@ -6,8 +6,10 @@ import { exemptEachItem, toItemLoss } from "../../checks/exemptions/item-exempti
 import { acknowledgedWritesSurvive } from "../../checks/histories/acknowledged-writes-survive.ts";
 import { noStaleGets } from "../../checks/histories/no-stale-reads.ts";
 import { recoversAfterHealing } from "../../checks/histories/recovers-after-healing.ts";
+import { setAdditionsSurvive } from "../../checks/histories/set-additions-survive.ts";
 import { type Guarantee, getHealingTime } from "../../contracts/guarantee.ts";
 import { defineHistoryCheck } from "../../contracts/property.ts";
+import { findCartAdditions } from "../../history-analysis/cart-changes.ts";
 import {
   explainDivergence,
   explainLoss,
@@ -20,7 +22,6 @@ import {
 import { dynamoMachinesRecover } from "./finals/dynamo-machines-recover.ts";
 import { dynamoReplicasConverge } from "./finals/dynamo-replicas-converge.ts";
 import { dynamoRingMembershipConverges } from "./finals/dynamo-ring-membership-converges.ts";
-import { findCartAdditions, setAdditionsSurvive } from "./histories/set-additions-survive.ts";
 import { dynamoProgress } from "./progress.ts";
 import { dynamoTiming } from "./timing.ts";
 

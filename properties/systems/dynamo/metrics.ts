@@ -8,7 +8,6 @@ import type { World } from "../../contracts/property.ts";
 import type { Recorder } from "../../contracts/system-checks.ts";
 import { KeyCount } from "../../recorders/key-count.ts";
 import type { Measure, Measures } from "../../results/measure.ts";
-import { findCartAdditions } from "./histories/set-additions-survive.ts";
 
 /**
  * Records these metrics, as well as counts of hints, handoffs and read repairs:
@@ -16,8 +15,6 @@ import { findCartAdditions } from "./histories/set-additions-survive.ts";
  * It includes writes in transit.
  * - `siblingReads`: the number of the workload's reads that returned several values.
  * - `maxSiblingsPerKey`: the most values that one read returned.
- * - `additions`: the number of acknowledged additions to a cart or another set.
- * - `lostSetAdditions`: the share of those that are missing after all faults have healed.
  */
 export function recordDynamo(): Recorder {
   const divergentKeys = new KeyCount();
@@ -31,12 +28,6 @@ export function recordDynamo(): Recorder {
         divergent = Math.max(divergent, countDivergentKeys(world, divergentKeys));
       },
     },
-    listAffected: (history) =>
-      hasSets(history)
-        ? {
-            losses: { "lost-additions": findCartAdditions(history).lost.map(({ write }) => write) },
-          }
-        : {},
     measures({ history, marks }) {
       const countMark = (mark: string): Measure => ({ value: marks.get(mark) ?? 0, unit: "count" });
       return {
@@ -46,7 +37,6 @@ export function recordDynamo(): Recorder {
         hintsStored: countMark("hint-kept"),
         hintedHandoffs: countMark("hand-off"),
         readRepairs: countMark("read-repair"),
-        ...measureAdditions(history),
       };
     },
   };
@@ -66,18 +56,4 @@ const countSiblingReads = ({ operations }: History): number =>
 function measureMaxSiblings({ operations }: History): Measures {
   const max = operations.reduce((max, { siblings = [] }) => Math.max(max, siblings.length), 0);
   return max === 0 ? {} : { maxSiblingsPerKey: { value: max, unit: "values" } };
-}
-
-/** Sets are written as strings, and all other puts write numbers. */
-const hasSets = ({ operations }: History): boolean =>
-  operations.some(({ argument }) => typeof argument === "string");
-
-function measureAdditions(history: History): Measures {
-  if (!hasSets(history)) return {};
-  const { additions: added, lost } = findCartAdditions(history);
-  if (added.length === 0) return {};
-  return {
-    additions: { value: added.length, unit: "count" },
-    lostSetAdditions: { value: lost.length / added.length, unit: "share" },
-  };
 }

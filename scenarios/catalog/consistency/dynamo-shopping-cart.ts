@@ -1,4 +1,4 @@
-import { setAdditionsSurvive } from "../../../properties/systems/dynamo/histories/set-additions-survive.ts";
+import { setAdditionsSurvive } from "../../../properties/checks/histories/set-additions-survive.ts";
 import { setRemovalsSurvive } from "../../../properties/systems/dynamo/histories/set-removals-survive.ts";
 import type { Call, WriteRequirement } from "../../../sim/client/call.ts";
 import { scriptedWorkload } from "../../../sim/client/workload/scripted-workload.ts";

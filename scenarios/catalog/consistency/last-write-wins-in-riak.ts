@@ -1,7 +1,7 @@
 /** Reproduces the experiment in K. Kingsbury's article "Call me maybe: Riak" (2013). */
 
 import { within } from "../../../properties/checks/figures/figures.ts";
-import { setAdditionsSurvive } from "../../../properties/systems/dynamo/histories/set-additions-survive.ts";
+import { setAdditionsSurvive } from "../../../properties/checks/histories/set-additions-survive.ts";
 import type { ScriptedRequest } from "../../../sim/client/request-log/written-log.ts";
 import { hotSpot, uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { scriptedWorkload } from "../../../sim/client/workload/scripted-workload.ts";

@@ -17,6 +17,7 @@ import {
 } from "../../../properties/checks/histories/no-stale-reads.ts";
 import { recoversAfterHealing } from "../../../properties/checks/histories/recovers-after-healing.ts";
 import { recoversBeforeRepair } from "../../../properties/checks/histories/recovers-before-repair.ts";
+import { setAdditionsSurvive } from "../../../properties/checks/histories/set-additions-survive.ts";
 import { timedOutWritesAreAbsent } from "../../../properties/checks/histories/timed-out-writes-are-absent.ts";
 import { totalBalanceIsConstant } from "../../../properties/checks/histories/total-balance-is-constant.ts";
 import { transactionsSerializable } from "../../../properties/checks/histories/transactions-serializable.ts";
@@ -47,6 +48,7 @@ const optionalChecks: readonly Property[] = [
   ...(["strong", "eventual"] as const).map(causalReads),
   writesKeepSessionOrder,
   timedOutWritesAreAbsent,
+  setAdditionsSurvive,
   totalBalanceIsConstant,
   transfersApplyOnce,
   unitsAgree,

@@ -1,6 +1,6 @@
 import test from "ava";
 import type { History, Operation } from "../../../../sim/client/history.ts";
-import { setAdditionsSurvive } from "./set-additions-survive.ts";
+import { setAdditionsSurvive } from "../../../checks/histories/set-additions-survive.ts";
 import { setRemovalsSurvive } from "./set-removals-survive.ts";
 
 /**

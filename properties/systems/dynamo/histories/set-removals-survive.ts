@@ -2,7 +2,11 @@ import { precedes } from "../../../../sim/client/event-order.ts";
 import { toSeconds } from "../../../../sim/kernel/time.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import { createUnknownFinding, defineHistoryCheck } from "../../../contracts/property.ts";
-import { getCartItems, isSuccessfulRead, listCartChanges } from "./cart-changes.ts";
+import {
+  getCartItems,
+  isSuccessfulRead,
+  listCartChanges,
+} from "../../../history-analysis/cart-changes.ts";
 
 /** Only items that were added to a cart exactly once are checked. */
 export const setRemovalsSurvive = defineHistoryCheck({

@@ -1,5 +1,6 @@
 /** Builds a case's result in three steps: inspect the final state, measure, and combine. */
 
+import { setAdditionsSurvive } from "../../../../properties/checks/histories/set-additions-survive.ts";
 import { listQueriedIndexes } from "../../../../properties/contracts/index-definition.ts";
 import { getSystemChecks } from "../../../../properties/contracts/system-checks.ts";
 import { findIncidents } from "../../../../properties/facts/incidents.ts";
@@ -9,6 +10,7 @@ import { measureSides, summarizeSides } from "../../../../properties/facts/sides
 import { summarizeStaleness } from "../../../../properties/facts/staleness.ts";
 import { summarizeZones } from "../../../../properties/facts/zones.ts";
 import { filterEffectiveFaults } from "../../../../properties/generators/fault-atlas.ts";
+import { findCartAdditions } from "../../../../properties/history-analysis/cart-changes.ts";
 import { assessDurability } from "../../../../properties/history-analysis/durability.ts";
 import { countOverwrites } from "../../../../properties/history-analysis/overwrite-causes.ts";
 import { fillInDeadline } from "../../../../properties/metrics/metric-labels.ts";
@@ -73,6 +75,7 @@ export function inspectFinalState(
     progress: watch.progress,
     scopes: {
       ...createOutageScopes(assembled, world, recorders),
+      hasSets: scenarioCase.expect.some(({ property }) => property === setAdditionsSurvive),
       findClientStop: observers.unsent.findStop,
       findClientRestart: observers.unsent.findRestart,
     },
@@ -268,10 +271,16 @@ export function buildCaseResult(
   const { recorders } = observers;
   // After a counter was reset, equal values no longer identify its lost updates.
   const updates = overwrites?.writes.length === measures.lostUpdates?.value && overwrites?.writes;
+  const additions = measures.lostSetAdditions?.value ? findCartAdditions(history).lost : [];
   const { incidents, listRequests } = findIncidents({
     staleCause: summarizeStaleness(staleness.reads, staleCause)?.cause,
     ...((facts.throttling || facts.writes.losses.length > 0) &&
-      collectAffected(recorders, history, { losses: { "lost-updates": updates || [] } })),
+      collectAffected(recorders, history, {
+        losses: {
+          "lost-updates": updates || [],
+          "lost-additions": additions.map(({ write }) => write),
+        },
+      })),
     history,
     result,
     outages,

@@ -130,7 +130,7 @@ const listModifiers = (setting: string): Record<string, [string, object?]> => ({
   vary: [`--vary ${setting}=4s,5s`, { vary: { [setting]: ["4s", "5s"] } }],
   system: ["--system postgres"],
   rate: ["--rate 15/s"],
-  duration: [`--duration ${setting === "leaderLease" ? 3 : 21}s`],
+  duration: [`--duration ${setting === "leaderLease" ? 3 : 28}s`],
   random: ["--faults random:2", { randomFaults: 2 }],
   noFaults: ["--faults none"],
   bug: ["--bug old-entry-stays", { bug: "old-entry-stays" }],

@@ -31,13 +31,13 @@ export const idleInvariant = `q.defineInvariant({ ${about}, createCheck: () => (
 export const rollbackFile = {
   systems: ["mongodb"],
   workload: { rate: "10/s", writes: "80%", keys: 20 },
-  faults: [{ at: "1s", partition: [["a"], ["b", "c"]], for: "17s" }],
-  duration: "20s",
+  faults: [{ at: "1s", partition: [["a"], ["b", "c"]], for: "25s" }],
+  duration: "27s",
 };
 
-export const rollbackFields = `duration: q.seconds(20),
+export const rollbackFields = `duration: q.seconds(27),
   workload: q.openLoop({ arrivals: q.poisson({ perSecond: 10 }), writes: 0.8, reads: "strong", keys: q.uniformKeys({ keys: 20 }) }),
-  faults: [q.networkPartition({ groups: [["a"], ["b", "c"]], from: q.seconds(1), until: q.seconds(18) })],`;
+  faults: [q.networkPartition({ groups: [["a"], ["b", "c"]], from: q.seconds(1), until: q.seconds(26) })],`;
 
 export const weakMongoDb = `q.mongodb().with({ writeConcern: "1" })`;
 

@@ -3,6 +3,7 @@
 import { describeClientSettings } from "../scenarios/engine/runner/prepare/client-settings.ts";
 import { prepare } from "../scenarios/engine/runner/prepare/prepare.ts";
 import type { Scenario } from "../scenarios/engine/scenario.ts";
+import { systemFactories } from "../scenarios/systems/registry/system-factories.ts";
 import { fillPageTemplate } from "../scripts/page-template.test-helper.ts";
 import { clientSettings } from "../sim/client/settings.ts";
 import { presets } from "../sim/client/workload/presets.ts";
@@ -57,6 +58,9 @@ function settingsBySystem(
       if (known.size > 0) found.set(name, known);
     }
   }
+  // Every scenario of a database may override the same setting.
+  for (const [name, create] of Object.entries(systemFactories))
+    for (const each of create().settings) found.get(name)!.set(each.name, each);
   return new Map([...found].map(([name, settings]) => [name, [...settings.values()]]));
 }
 

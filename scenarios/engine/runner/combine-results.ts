@@ -22,7 +22,7 @@ export function buildResult(
 ): RunRecording["result"] {
   const results = runs.map(({ recording }) => recording.result);
   if (scenario.file?.requireFaultEffects !== false) guardFaultEffects(results);
-  guardOmittedSystems(scenario, results);
+  guardOmittedSystems(scenario, results[0]!);
   const lead = chooseLead(scenario, results);
   const verdict = worstVerdict(results.map((result) => result.verdict));
   const isListed = workload === undefined && classifySetup(scenario, changes) !== "other";

@@ -16,10 +16,7 @@ for (const [owner, systems, rest] of [
   test(`a database that did not run is unknown if ${owner} has expectations [check]`, async (t) => {
     const { verdict, sentence } = await run(systems!, rest);
     t.is(verdict, "unknown");
-    t.regex(
-      sentence,
-      /expectations for cassandra is unknown: cassandra was not run, because .* scans/,
-    );
+    t.regex(sentence, /expectations for cassandra is unknown: not run, because .* scans/);
   });
 
 test("a database that did not run does not affect the expectations of another [slow]", async (t) => {
@@ -32,11 +29,7 @@ test("a broken expectation takes precedence over a database that did not run [sl
   t.is((await run("[dynamodb, cassandra]", limit)).verdict, "broken");
 });
 
-test("the verdict names every database that did not run, and blames none that ran [slow]", async (t) => {
-  const { sentence, cases } = await run("[dynamodb, postgres, cassandra, dynamo]", expect);
-  t.regex(sentence, /the expectations for cassandra and dynamo/);
-  t.deepEqual(
-    cases.map(({ verdict }) => verdict),
-    ["unknown", "unknown"],
-  );
+test("the verdict names every database that did not run, once [slow]", async (t) => {
+  const { sentence } = await run("[dynamodb, postgres, cassandra, dynamo]", expect);
+  t.is(sentence.split("the expectations for cassandra and dynamo").length, 2, sentence);
 });

@@ -4,18 +4,15 @@ import type { Scenario } from "../../scenario.ts";
 import { createGuardResult } from "./case-verdict.ts";
 import { replaceChecks } from "./fault-effects.ts";
 
-/** A system that did not run has no result, so the other cases carry its unknown expectations. */
-export function guardOmittedSystems(
-  { omitted = [] }: Scenario,
-  cases: readonly CaseResult[],
-): void {
+/** A system that did not run has no result, so the first case carries its unknown expectations. */
+export function guardOmittedSystems({ omitted = [] }: Scenario, first: CaseResult): void {
   const untested = omitted.filter(({ hasExpectations }) => hasExpectations);
   if (untested.length === 0) return;
-  const reasons = untested.map(({ name, reason }) => `${name} was not run, because ${reason}`);
+  const reasons = [...new Set(untested.map(({ reason }) => reason))];
   const guard = createGuardResult(
     `the expectations for ${joinWithAnd(untested.map(({ name }) => name))}`,
     "Every system that the file has expectations for runs.",
-    `${reasons.join("; ")}; list only systems that can run the file`,
+    `not run, because ${joinWithAnd(reasons)}; list only systems that can run the file`,
   );
-  for (const result of cases) replaceChecks(result, [...result.properties, guard]);
+  replaceChecks(first, [...first.properties, guard]);
 }

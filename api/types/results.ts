@@ -83,6 +83,7 @@ export type {
   TimeMetricName,
 } from "../../properties/results/metric-records/metric-records.ts";
 export type {
+  MetricPrefixes,
   MetricScope,
   TableFeature,
 } from "../../properties/results/metric-records/metric-scope.ts";

@@ -35,7 +35,9 @@ export interface SampleCell extends CellText {
   /** The kind of column. The columns of the sides of a network partition share one. */
   readonly key: string;
   readonly heading: string;
-  /** Orders the cells of one column. A higher number is worse. */
+  /** Orders the kinds of finding in one column. A higher number is worse. Defaults to 0. */
+  readonly rank?: number;
+  /** Orders the cells of one rank. A higher number is worse. */
   readonly size: number;
   /** The run shows the column by default. */
   readonly isStandard?: true;

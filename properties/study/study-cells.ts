@@ -1,15 +1,23 @@
 /** Keeps the scorecard cells of each run, and selects the median and the worst of each column. */
 
 import { getLength } from "../../sim/client/outage.ts";
+import { unservedWords } from "../../sim/client/unserved.ts";
+import { isSevereLoss } from "../facts/losses.ts";
 import { listOutageColumns } from "../outcome/availability-cells.ts";
-import { listStandardColumns, namedColumns } from "../outcome/case-cells.ts";
+import { getLongestWait, listStandardColumns, namedColumns } from "../outcome/case-cells.ts";
 import { describeConsistency } from "../outcome/consistency.ts";
 import { countFailures } from "../outcome/fact-text.ts";
 import { capitalize, type Problem } from "../outcome/findings.ts";
 import { listViolations } from "../outcome/violations.ts";
 import type { CaseFacts } from "../results/case-facts.ts";
 import type { MeasuredCase } from "../results/run-result.ts";
-import type { CaseSample, CellSpread, SampleCell, Statistic } from "../results/study-result.ts";
+import type {
+  CaseSample,
+  CellSpread,
+  CellText,
+  SampleCell,
+  Statistic,
+} from "../results/study-result.ts";
 import type { SideFacts } from "../results/table-facts.ts";
 import { type CellBounds, findCellBounds, listSidesOfColumn } from "./cell-bounds.ts";
 import { computeBoundedStatistics } from "./distribution.ts";
@@ -33,29 +41,38 @@ const getThrottled = ({ requests }: CaseFacts) =>
 const getStaleQueries = ({ queries = [] }: CaseFacts) =>
   sum(queries.map(({ stale }) => stale)) / sum(queries.map(({ total }) => total));
 
-/** A share, because a bar draws it. The cell leads with wrong results, then stale reads, then conflicts. */
-function measureInconsistency(facts: CaseFacts, result: MeasuredCase): number {
-  const { anomalies, weakReads } = describeConsistency(result, facts, listViolations(result));
+type Harm = Pick<SampleCell, "rank" | "size">;
+
+/** The ranks are in the order in which the cell chooses its finding. A bar draws the size, a share. */
+function measureInconsistency(facts: CaseFacts, result: MeasuredCase): Harm {
+  const found = describeConsistency(result, facts, listViolations(result));
+  const [[anomaly], [weakRead]] = [found.anomalies, found.weakReads];
   const getShare = (problem?: Problem) => (problem?.count ?? 0) / (facts.requests?.total ?? 1);
-  return (
-    getShare(anomalies[0]) ||
-    facts.staleness?.share ||
-    getStaleQueries(facts) ||
-    getShare(weakReads[0])
-  );
+  if (anomaly) return { rank: 4, size: getShare(anomaly) };
+  if (facts.staleness?.share) return { rank: 3, size: facts.staleness.share };
+  if (getStaleQueries(facts)) return { rank: 2, size: getStaleQueries(facts) };
+  // Conflicting versions have a count without a check, and are the mildest finding.
+  const isUnordered = weakRead && (found.hasFailedCheck || !weakRead.count);
+  return { ...(isUnordered && { rank: 1 }), size: getShare(weakRead) };
+}
+
+/** The cell states only the largest loss, or the largest severe one if there is any. */
+function measureLoss({ writes: { losses } }: CaseFacts): Harm {
+  const severe = losses.find(({ kind }) => isSevereLoss(kind));
+  return severe ? { rank: 1, size: severe.count } : { size: losses[0]?.count ?? 0 };
 }
 
 /** The amount of harm in each column, in the order of the columns. */
-const sizes: Readonly<Record<string, (facts: CaseFacts, result: MeasuredCase) => number>> = {
+const sizes: Readonly<Record<string, (facts: CaseFacts, result: MeasuredCase) => number | Harm>> = {
   requestsServed: getUnserved,
   requestsFailed: getUnserved,
   // Any throttled request is worse than attempts whose retries were served.
   throttling: (facts) => getThrottled(facts) || -1 / (1 + facts.requests!.throttledAttempts),
-  longestWait: ({ requests }) => requests!.longestWait,
+  longestWait: (_, result) => getLongestWait(result),
   longestOutage: (facts) => measureOutages([facts.outage, facts.localOutage, facts.minorityOutage]),
   consistency: measureInconsistency,
   staleQueries: getStaleQueries,
-  lost: ({ writes }) => sum(writes.losses.map(({ count }) => count)),
+  lost: measureLoss,
   lag: ({ lags = [] }) => findMax(lags.map(({ max }) => max)),
 };
 
@@ -73,13 +90,14 @@ export function sampleCells(result: MeasuredCase): readonly SampleCell[] {
     if (text === undefined) return [];
     const sides = listSidesOfColumn(facts, heading);
     const key = named.get(column) ?? (outages.includes(heading) ? "longestOutage" : "notServed");
-    const size = named.has(column)
+    const harm = named.has(column)
       ? sizes[key]!(facts, result)
       : key === "notServed"
         ? measureUnserved(sides)
         : measureOutages(sides.map(({ outage }) => outage));
     return {
-      ...{ key, heading, text, size: size || 0 },
+      ...{ key, heading, text },
+      ...(typeof harm === "number" ? { size: harm || 0 } : harm),
       ...(brief && { brief }),
       ...(tone && { tone }),
       ...(standard.includes(column) && { isStandard: true }),
@@ -89,14 +107,30 @@ export function sampleCells(result: MeasuredCase): readonly SampleCell[] {
 
 const toneRanks = { good: 0, unknown: 1, degraded: 2, bad: 3 };
 
-function compareCells(one: SampleCell, other: SampleCell): number {
-  const [first, second] = [one, other].map(({ tone = "good" }) => toneRanks[tone]);
-  return (
-    Number(one.tone === "bad") - Number(other.tone === "bad") ||
-    one.size - other.size ||
-    first! - second! ||
-    (one.text < other.text ? -1 : 1)
+const compareTones = (one: SampleCell, other: SampleCell): number =>
+  toneRanks[one.tone ?? "good"] - toneRanks[other.tone ?? "good"];
+
+const compareCells = (one: SampleCell, other: SampleCell): number =>
+  Number(one.tone === "bad") - Number(other.tone === "bad") ||
+  (one.rank ?? 0) - (other.rank ?? 0) ||
+  one.size - other.size ||
+  compareTones(one, other) ||
+  (one.text < other.text ? -1 : 1);
+
+/**
+ * Adds what the worst run does not show: the gravest tone, which a shorter wait or lag can have, and
+ * the other ways in which requests were not served, because those have no order.
+ */
+function includeOtherRuns(worst: CellText, cells: readonly SampleCell[]): CellText {
+  const { key, tone } = cells.toSorted(compareTones).at(-1)!;
+  const others = Object.values(key === "requestsFailed" ? unservedWords : {}).filter(
+    (word) => !worst.text.includes(word) && cells.some(({ text }) => text.includes(word)),
   );
+  return {
+    ...worst,
+    ...(others.length > 0 && { text: `${worst.text}; some ${others.join(" or ")} in other runs` }),
+    ...(tone && tone !== "good" && { tone }),
+  };
 }
 
 interface CellCount {
@@ -150,14 +184,14 @@ export class CellCounts {
             ...(tone && { tone }),
           };
         };
-        const worst = show(counts.at(-1)!, "worst");
+        const cells = counts.map(({ cell }) => cell);
         return {
           key: median.cell.key,
           heading,
           isStandard,
           count,
           median: show(median, "p50"),
-          worst,
+          worst: includeOtherRuns(show(counts.at(-1)!, "worst"), cells),
         };
       });
   }

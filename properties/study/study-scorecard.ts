@@ -58,9 +58,14 @@ export function listColumns({ points }: Study, metrics: readonly string[]) {
     const heading = capitalize(getMetricLabel(name, undefined, subjects));
     return [{ heading, describe: (point) => describeMetric(point, name) }];
   });
+  // A metric counts only one kind of loss.
+  const hasOtherLoss = points
+    .flatMap(({ findings = [] }) => findings)
+    .some(({ topic, metric = "" }) => topic === "loss" && !metrics.includes(metric));
   const standard = spreads.filter(({ key, isStandard, worst }) => {
     const isRepeated = metrics.some((name) => findStandardColumn(name) === key);
-    const hasAnomaly = key === "consistency" && worst.tone === "bad";
+    const hasAnomaly =
+      worst.tone === "bad" && (key === "consistency" || (key === "lost" && hasOtherLoss));
     // A reader takes the requests that were not served for failed, unless a column says otherwise.
     const hasUnserved =
       key === "requestsFailed" &&

@@ -22,6 +22,7 @@ const fields = encodeFieldNames([
   "condition",
   "attempt",
   "retryOf",
+  "readsBack",
   "phase",
   "tenant",
   "item",
@@ -83,6 +84,7 @@ function writeRequest(writer: TextWriter, operation: Operation): void {
   writer.field(fields.condition, operation.condition);
   writer.field(fields.attempt, operation.attempt);
   writer.field(fields.retryOf, operation.retryOf);
+  writer.field(fields.readsBack, operation.readsBack);
   writer.field(fields.phase, operation.phase);
   writer.field(fields.tenant, operation.tenant);
   writer.field(fields.item, operation.item);

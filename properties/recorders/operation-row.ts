@@ -37,8 +37,9 @@ export const column = {
   attributes: 20,
   invokedTick: 21,
   completedTick: 22,
+  readsBack: 23,
 } as const;
-export const columnCount = 23;
+export const columnCount = 24;
 
 type ClientFields = Pick<Operation, "client" | "process" | "tenant">;
 type ItemFields = Pick<Operation, "key" | "item">;
@@ -120,6 +121,7 @@ export class RowFormat {
     row[column.otherRegionUnits] = toNumberOrNaN(operation.otherRegionUnits);
     row[column.bytes] = toNumberOrNaN(operation.bytes);
     row[column.batch] = toNumberOrNaN(operation.batch);
+    row[column.readsBack] = toNumberOrNaN(operation.readsBack);
     row[column.attributes] = toNumberOrNaN(
       attributes && this.attributes.intern(JSON.stringify(attributes), () => attributes),
     );
@@ -255,6 +257,10 @@ class StoredOperation {
 
   get batch(): Operation["batch"] {
     return this.readOptional(column.batch) as Operation["batch"];
+  }
+
+  get readsBack(): Operation["readsBack"] {
+    return this.readOptional(column.readsBack) as Operation["readsBack"];
   }
 
   get attributes(): Operation["attributes"] {

@@ -58,7 +58,9 @@ export function createPendingOperation(
 }
 
 /** Adds the fields that only some operations have. */
-function addDetails(operation: MutableOperation, { request, tenant, pageOf }: Invoked): void {
+function addDetails(operation: MutableOperation, fact: Invoked): void {
+  const { request, tenant, pageOf, readsBack } = fact;
+  if (readsBack !== undefined) operation.readsBack = readsBack;
   if (tenant !== undefined) operation.tenant = tenant;
   if (request.sort !== undefined || request.table !== undefined) {
     operation.item = toItemKey(request);

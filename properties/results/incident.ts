@@ -107,6 +107,8 @@ export interface RelatedWrites {
 export interface StaleRequest extends Pick<Incident, "from" | "until"> {
   readonly request: number;
   readonly missed: number | undefined;
+  /** A read of `readBack` that missed only other writes than its own. Only checks count it. */
+  readonly isIncidental?: true;
   readonly source?: NonNullable<IncidentScope["source"]>;
 }
 

@@ -232,7 +232,8 @@ function onDone(
   }
   if (result !== undefined) rememberValue(state, logicalRequest.call, result);
   rememberWrittenItems(state, logicalRequest.call);
-  if (state.setup.readBack) scheduleReadBacks(state, logicalRequest.call, at, effects);
+  if (state.setup.readBack)
+    scheduleReadBacks(state, logicalRequest.call, attempt.request, at, effects);
   earnQuota(state, logicalRequest.retryTokens);
   updateRateLimiter(state, false, at);
   // A follow-up request uses the first of several siblings.

@@ -114,7 +114,8 @@ export function onBatchResponse(
   countFailure(state, batch.id);
   earnQuota(state, batch.retryTokens);
   for (const [index, { call }] of state.setup.readBack ? batch.calls.entries() : [])
-    if (answers[index]?.kind === "done") scheduleReadBacks(state, call, at, effects);
+    if (answers[index]?.kind === "done")
+      scheduleReadBacks(state, call, batch.requests[index]!, at, effects);
   const unprocessed = batch.calls.filter((_, index) => answers[index]?.kind !== "done");
   const { batchAttempts = 1 } = state.setup.settings;
   if (unprocessed.length === 0 || batch.round >= batchAttempts || !mayRetryAt(state.setup, at)) {

@@ -145,7 +145,8 @@ export interface LogicalRequest {
   readonly nextWrite?: WriteCall;
   /** For a change to a set, the set that was read. */
   readonly read?: SetRead;
-  readonly isReadBack?: true;
+  /** For a read of `readBack`, the acknowledged attempt of its write. */
+  readonly readsBack?: RequestId;
 }
 
 /** An attempt in flight. */
@@ -248,13 +249,14 @@ export interface ClientState extends ConnectionHistory, EntryUser {
   /** Present only if the workload reserves request IDs. */
   scriptedIds?: ScriptedIds;
   /** The reads of acknowledged writes that are not due yet. */
-  readBacks?: SlotPool<Call>;
+  readBacks?: SlotPool<ReadBackRequest>;
 }
 
-/** Tells a remote client to read back a write now. */
-interface ReadBackRequest {
+/** The read of an acknowledged write. A remote client receives it when it is due. */
+export interface ReadBackRequest {
   readonly kind: "read-back";
   readonly call: Call;
+  readonly write: RequestId;
 }
 
 /** Sent by the runner if the system is not ready for the final reads at `auditAt`. */

@@ -22,13 +22,13 @@ import {
   sendNextFinalRead,
 } from "./attempts.ts";
 import { isBatchTimer, onBatchTimer } from "./batches.ts";
-import type { Call } from "./call.ts";
 import type {
   ClientEffects,
   ClientMessage,
   ClientSetup,
   ClientState,
   FinalReadsCommand,
+  ReadBackRequest,
 } from "./client-state.ts";
 import { getConnectTimeout, releaseConnection } from "./connection-pool.ts";
 import { onDisconnect } from "./disconnect.ts";
@@ -109,7 +109,7 @@ function onMessage(
   at: LocalTime,
   effects: ClientEffects,
 ): void {
-  if (message.kind === "read-back") return startReadBack(state, message.call, at, effects);
+  if (message.kind === "read-back") return startReadBack(state, message, at, effects);
   if (message.kind === "postpone-final-reads") return effects.cancelTimer("audit");
   if (message.kind === "done" || message.kind === "rejected" || message.kind === "failed") {
     state.unreported?.push({ request: message.request, kind: message.kind, at });
@@ -130,8 +130,8 @@ function onTimer(state: ClientState, timer: string, at: LocalTime, effects: Clie
   if (isSessionTimer(timer)) return onSessionTimer(state, timer, effects);
   if (isBatchTimer(timer)) return onBatchTimer(state, timer, at, effects);
   if (state.readBacks !== undefined && isReadBackTimer(timer)) {
-    const call = takeReadBack(state, timer, effects);
-    return call && startReadBack(state, call, at, effects);
+    const read = takeReadBack(state, timer, effects);
+    return read && startReadBack(state, read, at, effects);
   }
   const logicalRequest = state.waiting.get(timer);
   if (logicalRequest === undefined) return onWorkloadTimer(state, timer, at, effects);
@@ -139,7 +139,12 @@ function onTimer(state: ClientState, timer: string, at: LocalTime, effects: Clie
   sendAttempt(state, logicalRequest, at, effects);
 }
 
-function startReadBack(state: ClientState, call: Call, at: LocalTime, effects: ClientEffects) {
+function startReadBack(
+  state: ClientState,
+  { call, write }: ReadBackRequest,
+  at: LocalTime,
+  effects: ClientEffects,
+) {
   const request = { call, worker: undefined, first: undefined, attempt: 0 };
-  sendAttempt(state, { phase: "load", isReadBack: true, ...request }, at, effects);
+  sendAttempt(state, { phase: "load", readsBack: write, ...request }, at, effects);
 }

@@ -42,7 +42,7 @@ export function createInvokedFact(
   logicalRequest: Pick<LogicalRequest, "attempt" | "phase" | "first"> & Partial<LogicalRequest>,
   request: Invoked["request"],
 ): Invoked {
-  const { phase, first, pageOf, round, call, nextWrite } = logicalRequest;
+  const { phase, first, pageOf, readsBack, round, call, nextWrite } = logicalRequest;
   const attempt = logicalRequest.attempt + (round?.before ?? 0);
   const retryOf = attempt === 0 ? undefined : first;
   const { index: client, tenant } = setup;
@@ -56,6 +56,7 @@ export function createInvokedFact(
   };
   if (tenant !== undefined) fact.tenant = tenant;
   if (pageOf !== undefined) fact.pageOf = pageOf;
+  if (readsBack !== undefined) fact.readsBack = readsBack;
   if (call?.kind === "get" && (nextWrite ?? call.move) !== undefined) fact.startsWrite = true;
   if (call?.kind === "put" && call.change !== undefined) fact.changesSet = true;
   return fact;

@@ -33,6 +33,7 @@ export interface Invoked {
   readonly tenant?: string;
   /** For a later page of a query or scan, the ID of the first attempt at the first page. */
   readonly pageOf?: RequestId;
+  readonly readsBack?: RequestId;
   /** Set for the read of a read-modify-write. */
   readonly startsWrite?: true;
   /** Set for a put that adds to a set or removes from it. */

@@ -67,7 +67,7 @@ export function onSessionResponse(
   } else if (session.phase === "committing") {
     const parts = withVersions(session.parts, response.parts);
     endSession(state, session, "ok", undefined, effects, parts);
-    if (state.setup.readBack) scheduleReadBacks(state, session.call, at, effects);
+    if (state.setup.readBack) scheduleReadBacks(state, session.call, session.id, at, effects);
   } else {
     const step = session.phase === "open" ? undefined : nextStep(session);
     if (step !== undefined) {

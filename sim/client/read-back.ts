@@ -3,9 +3,9 @@
 import type { LocalTime } from "../kernel/time.ts";
 import { acquireSlot, createSlotPool, releaseSlot } from "../parts/collections/slot-pool.ts";
 import { type ItemKey, sortKeyBytes, toItemKey } from "../parts/requests/item-key.ts";
-import type { Attributes } from "../parts/requests/operation.ts";
+import type { Attributes, RequestId } from "../parts/requests/operation.ts";
 import type { Call, InteractiveCall } from "./call.ts";
-import type { ClientEffects, ClientState, ReadBackSetup } from "./client-state.ts";
+import type { ClientEffects, ClientState, ReadBackRequest, ReadBackSetup } from "./client-state.ts";
 import type { IndexQueries } from "./workload/page-choice.ts";
 import { drawReadConsistency } from "./workload/read-level.ts";
 
@@ -15,10 +15,11 @@ const timerPrefix = "read-back-";
 
 export const isReadBackTimer = (timer: string): boolean => timer.startsWith(timerPrefix);
 
-/** @param call has just been acknowledged */
+/** @param write the attempt of `call` that has just been acknowledged */
 export function scheduleReadBacks(
   state: ClientState,
   call: Call | InteractiveCall,
+  write: RequestId,
   at: LocalTime,
   effects: ClientEffects,
 ): void {
@@ -26,7 +27,8 @@ export function scheduleReadBacks(
   if (at + readBack.after >= readBack.until) return;
   for (const item of listWrittenItems(call)) {
     state.readBacks ??= createSlotPool();
-    const slot = acquireSlot(state.readBacks, buildRead(readBack, item, at));
+    const read = buildRead(readBack, item, at);
+    const slot = acquireSlot(state.readBacks, { kind: "read-back", call: read, write });
     effects.setTimer(timerPrefix + slot, readBack.after, readBack.after);
   }
 }
@@ -36,13 +38,13 @@ export function takeReadBack(
   { readBacks, setup }: ClientState,
   timer: string,
   effects: ClientEffects,
-): Call | undefined {
+): ReadBackRequest | undefined {
   const slot = Number(timer.slice(timerPrefix.length));
-  const call = readBacks!.taken.get(slot)!;
+  const read = readBacks!.taken.get(slot)!;
   releaseSlot(readBacks!, slot);
   const { reader } = setup.readBack!;
-  if (reader === undefined) return call;
-  effects.send(reader, { kind: "read-back", call });
+  if (reader === undefined) return read;
+  effects.send(reader, read);
   return undefined;
 }
 

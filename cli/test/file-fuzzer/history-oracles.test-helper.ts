@@ -11,6 +11,7 @@ import {
   countMinDemand,
   countMinThrottledDemand,
   countQueriesMissingItems,
+  countQueriesWithOwnItem,
   countStaleReads,
   findLongestStall,
   groupBy,
@@ -60,7 +61,8 @@ function* checkServedCount({ attempts, facts, faults, loadEnds }: CaseRun) {
 const listServedReads = (attempts: readonly Attempt[]) =>
   selectWorkload(attempts).filter(({ kind, outcome }) => kind === "get" && outcome === "ok");
 
-function* checkStaleReads({ attempts, facts: { staleness }, measures }: CaseRun) {
+function* checkStaleReads({ attempts, facts, measures }: CaseRun) {
+  const { staleness } = facts;
   const reads = listServedReads(attempts);
   const { min, max } = countStaleReads(attempts, reads);
   const share = measures.staleReads?.value ?? staleness?.share ?? 0;
@@ -75,6 +77,10 @@ function* checkStaleReads({ attempts, facts: { staleness }, measures }: CaseRun)
   const recounted = countQueriesMissingItems(attempts);
   if (incomplete < recounted)
     yield `too few queries that miss an item: ${incomplete} reported, at least ${recounted} recounted`;
+  const counted = facts.queries?.find(({ source }) => source === "index")?.incomplete ?? 0;
+  const possible = queries - countQueriesWithOwnItem(attempts);
+  if (counted > possible)
+    yield `too many queries that miss an item: ${counted} reported, at most ${possible} recounted`;
 }
 
 function* checkOutage({ attempts, measures, facts, faults, loadEnds }: CaseRun) {

@@ -40,6 +40,8 @@ export interface Attempt extends Access {
   readonly range?: { index?: string; limit?: number; isPart?: true; startAfter?: string };
   readonly page?: { items: (ItemKey & { of?: ItemKey })[]; last?: string };
   readonly item?: ItemKey;
+  /** For a read of `readBack`, the write that caused it. */
+  readonly cause?: Attempt | undefined;
 }
 
 /** Returns the attempts of each case, in the order of their invocations. */
@@ -59,6 +61,7 @@ export function parseHistory(text: string): ReadonlyMap<string, readonly Attempt
             argument: value,
             invoked: time,
             firstLine: number,
+            cause: attempts.get(fields.readsBack),
           }
         : {
             ...attempts.get(request),
@@ -114,16 +117,20 @@ const listItemWrites = (attempts: readonly Attempt[]): Attempt[] =>
     .flatMap((attempt) => attempt.parts?.map((part) => ({ ...attempt, ...part })) ?? attempt)
     .filter(isWrite);
 
+/** A read must reflect the writes acknowledged before it, or with `readBack` only up to its cause. */
+const isDue = (write: Attempt, read: Attempt) =>
+  write.outcome === "ok" && write.lastLine <= (read.cause?.lastLine ?? read.firstLine);
+
 /**
  * A read is certainly stale if every write that explains its value ended before another began,
- * which was acknowledged before the read began. It may be stale unless its write is the newest.
+ * which is due. It may be stale unless its write is the newest.
  */
 export function countStaleReads(attempts: readonly Attempt[], reads: readonly Attempt[]) {
   const writesByKey = groupBy(listItemWrites(attempts), getItemName);
   const counts = { min: 0, max: 0 };
   for (const read of reads) {
     const writes = (writesByKey.get(getItemName(read)) ?? []).filter((it) => !precedes(read, it));
-    const earlier = writes.filter((it) => it.outcome === "ok" && precedes(it, read));
+    const earlier = writes.filter((it) => isDue(it, read));
     if (earlier.length === 0) continue;
     const values = read.siblings ?? [read.result];
     const sources = writes.filter(
@@ -183,12 +190,25 @@ export function countQueriesMissingItems(attempts: readonly Attempt[]): number {
       const returned = new Set(listItems(query));
       return members.some((name) => {
         const [write, other] = writesByItem.get(name) ?? [];
-        const isAcknowledged = write?.outcome === "ok" && precedes(write, query);
-        return isAcknowledged && !other && !returned.has(name) && query.range!.limit === undefined;
+        const isTested = write && write.lastLine === (query.cause ?? write).lastLine;
+        return (
+          isTested &&
+          isDue(write, query) &&
+          !other &&
+          !returned.has(name) &&
+          query.range!.limit === undefined
+        );
       });
     });
   }).length;
 }
+
+/** Counts the queries of `readBack` that returned the item of their write, and so do not lack it. */
+export const countQueriesWithOwnItem = (attempts: readonly Attempt[]): number =>
+  attempts.filter(
+    ({ cause, page }) =>
+      cause && !cause.parts && page?.items.some((it) => toName(it.of ?? it) === getItemName(cause)),
+  ).length;
 
 /**
  * Counts the acknowledged writes that Cassandra may discard: those that began within `skew` µs after

@@ -3,9 +3,9 @@
  * began: they returned an outdated or deleted item, or omitted one. All pages count as one query.
  */
 
-import { getStart, toTime } from "../../../sim/client/event-order.ts";
+import { getEnd, getStart, toTime } from "../../../sim/client/event-order.ts";
 import type { Operation } from "../../../sim/client/history.ts";
-import { type History, isPaged } from "../../../sim/client/history.ts";
+import { type History, isPaged, isWrite } from "../../../sim/client/history.ts";
 import { trackCalls } from "../../../sim/kernel/activity.ts";
 import { appendTo, groupBy } from "../../../sim/parts/collections/group-by.ts";
 import { type ItemKey, itemName, toItemKey } from "../../../sim/parts/requests/item-key.ts";
@@ -17,9 +17,11 @@ import { getRegionlessItemName } from "../global-item-name.ts";
 import { hasObservedWrite } from "../observed-writes.ts";
 import { getEffectDeadline, getOperationItem } from "../possible-writes.ts";
 import { getReadType, type ReadType } from "../read-results.ts";
+import { splitTransactions } from "../single-item-operations.ts";
 import { compareSortKeys } from "../sort-order.ts";
 import { buildCandidateTree, type CandidateTree, listCandidates } from "./candidate-tree.ts";
 import { getLogPosition, type ItemState, type ItemStates, mayHold } from "./item-states.ts";
+import { indexReadBackWrites } from "./read-back-writes.ts";
 import { indexWrittenItems, type WrittenItems } from "./written-items.ts";
 
 export interface CheckedQueries {
@@ -44,6 +46,7 @@ export function checkQueries(
   const revisedPages = new Map<Operation, Operation>();
   if (queries.size === 0) return { facts: [], stale, missing, revisedPages };
   const items = indexWrittenItems(history);
+  const findTestedWrite = indexReadBackWrites(history.operations);
   const views = new Map<string, View>();
   const findIndex = ({ item, range }: Operation) =>
     indexes.find(({ table, name }) => name === range?.index && table === item?.table);
@@ -54,14 +57,23 @@ export function checkQueries(
     const view = views.get(name) ?? new View(items, pages[0]!, index);
     views.set(name, view);
     if (index?.isKeysOnly) for (const page of pages) revisedPages.set(page, view.revise(page));
-    const omitted = view.findOmitted(pages);
+    const all = view.check(pages);
+    const { omitted } = all;
     const type = getReadType(pages[0]!);
     if (type && omitted?.count) {
       const { count, own, ages = [] } = omitted;
       missing.push({ request: pages[0]!.request, type, count, own, ages });
     }
-    const missed = view.findMissedWrite(pages);
-    return { isOutdated: missed !== undefined, omitted, missed: missed ?? omitted?.write };
+    const write = isStale(all) ? findTestedWrite(pages[0]!) : undefined;
+    if (write === undefined) return all;
+    const written = splitTransactions([write])
+      .filter(isWrite)
+      .map((each) => items.getStates(getRegionlessItemName(each)));
+    const own = view.check(
+      pages,
+      (states, seen) => written.includes(states) && seen.until <= getEnd(write),
+    );
+    return isStale(own) ? own : { ...own, missed: all.missed, isIncidental: true };
   };
   const bySource = groupBy([...queries.values()], ([first]) => getSource(first!));
   const facts = [...bySource].map(([source, group]): QueryFacts => {
@@ -70,23 +82,26 @@ export function checkQueries(
         source === "transaction" ? checkTransaction(pages[0]!, items) : checkPages(pages),
       ),
     );
-    const before = stale.length;
-    for (const [index, { isOutdated, omitted, missed }] of found.entries()) {
+    for (const [index, findings] of found.entries()) {
       const { request, invoked: from, completed: until = from } = group[index]![0]!;
-      if (isOutdated || omitted?.count)
-        stale.push({ request, from, until, source, missed: missed?.request });
+      const { missed, isIncidental } = findings;
+      if (isStale(findings) || isIncidental)
+        stale.push({
+          ...{ request, from, until, source, missed: missed?.request },
+          ...(isIncidental && { isIncidental }),
+        });
     }
     const count = (test: (each: Findings) => unknown): number => found.filter(test).length;
     return {
       source,
       total: found.length,
-      stale: stale.length - before,
+      stale: count(isStale),
       outdated: count(({ isOutdated }) => isOutdated),
       incomplete: count(({ omitted }) => omitted?.count),
       withoutOwnWrite: count(({ omitted }) => omitted?.own),
       unchecked: count(({ omitted }) => omitted === undefined),
       ...(group.every(([first]) => findIndex(first!)?.isLocal) && { isLocal: true }),
-      ...(stale.length === before &&
+      ...(!found.some(isStale) &&
         !hasObservedWrite(history.operations, group.flat()) && { lacksEvidence: true }),
     };
   });
@@ -100,7 +115,13 @@ interface Findings {
     | { count: number; own: number; write?: Operation | undefined; ages?: number[] }
     | undefined;
   readonly missed: Operation | undefined;
+  readonly isIncidental?: true;
 }
+
+const isStale = ({ isOutdated, omitted }: Findings): boolean => isOutdated || !!omitted?.count;
+
+/** Decides whether it counts that a read saw this outdated state of an item. */
+type MissFilter = (states: ItemStates, seen: ItemState) => boolean;
 
 const getSource = ({ range }: Operation): QueryFacts["source"] =>
   range === undefined ? "transaction" : range.index === undefined ? "table" : "index";
@@ -170,12 +191,19 @@ class View {
     }
   }
 
+  check(pages: readonly Operation[], counts: MissFilter = () => true): Findings {
+    const omitted = this.findOmitted(pages, counts);
+    const missed = this.findMissedWrite(pages, counts);
+    return { isOutdated: missed !== undefined, omitted, missed: missed ?? omitted?.write };
+  }
+
   /** Returns the write that had replaced the first outdated item. */
-  findMissedWrite(pages: readonly Operation[]): Operation | undefined {
+  private findMissedWrite(pages: readonly Operation[], counts: MissFilter): Operation | undefined {
     for (const read of pages)
       for (const item of read.page!.items) {
-        const seen = this.getStates(item).findOutdated(read, (state) => this.mayShow(state, item));
-        if (seen !== undefined) return seen.replacedBy;
+        const states = this.getStates(item);
+        const seen = states.findOutdated(read, (state) => this.mayShow(state, item));
+        if (seen !== undefined && counts(states, seen)) return seen.replacedBy;
       }
     return undefined;
   }
@@ -197,7 +225,7 @@ class View {
     return { ...read, page: { ...read.page!, items } };
   }
 
-  findOmitted(pages: readonly Operation[]): Findings["omitted"] {
+  private findOmitted(pages: readonly Operation[], counts: MissFilter): Findings["omitted"] {
     const [first, last] = [pages[0]!, pages.at(-1)!];
     const { filter, invoked, invokedTick } = first;
     const span = {
@@ -242,8 +270,9 @@ class View {
       };
       if (states.listCurrent(span).some(isOutside)) continue;
       seen.add(states);
-      omitted.count += 1;
       const outdated = states.findOutdated(first, isOutside);
+      if (outdated && !counts(states, outdated)) continue;
+      omitted.count += 1;
       omitted.write ??= outdated?.replacedBy;
       omitted.ages ??= [];
       if (outdated) omitted.ages.push(invoked - toTime(outdated.until));

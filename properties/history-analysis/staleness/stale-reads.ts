@@ -3,7 +3,7 @@
  * Region, that was acknowledged before the read began.
  */
 
-import { getStart, toTime } from "../../../sim/client/event-order.ts";
+import { getEnd, getStart, toTime } from "../../../sim/client/event-order.ts";
 import { type History, isWeak, type Operation } from "../../../sim/client/history.ts";
 import { trackItems } from "../../../sim/kernel/activity.ts";
 import type { StaleRequest } from "../../results/incident.ts";
@@ -13,6 +13,7 @@ import { hasObservedWrite } from "../observed-writes.ts";
 import { renumberReusedPositions } from "../reused-positions.ts";
 import { createWriteIndex, findMissedWrites, type WriteIndex } from "./acknowledged-writes.ts";
 import { type ItemState, mayHold } from "./item-states.ts";
+import { indexReadBackWrites } from "./read-back-writes.ts";
 import { indexWrittenItems, type WrittenItems } from "./written-items.ts";
 
 interface StaleRead extends StaleRequest {
@@ -49,6 +50,11 @@ export function checkReads(
   for (const part of splitHistoryByItem(history)) {
     const index = createWriteIndex(part.operations);
     onPart?.(part.operations, index);
+    const findTestedWrite = indexReadBackWrites(part.operations);
+    const isIncidental = (read: Operation, { since }: Miss): boolean => {
+      const write = findTestedWrite(read);
+      return write !== undefined && since > getEnd(write);
+    };
     let items: WrittenItems | undefined;
     for (const read of trackItems("finding stale reads", part.operations)) {
       if (read.kind !== "get" || read.outcome !== "ok" || read.phase !== "load") continue;
@@ -61,12 +67,17 @@ export function checkReads(
       const isPlaced = hasPositions && read.result !== undefined;
       const name = getRegionlessItemName(read);
       let miss = isPlaced ? compareByPosition(read, index) : undefined;
-      if (miss === undefined && (!isPlaced || name !== read.key)) {
+      if ((miss === undefined || isIncidental(read, miss)) && (!isPlaced || name !== read.key)) {
         items ??= indexWrittenItems(part);
-        miss = compareByValue(read, name, items);
+        miss = compareByValue(read, name, items) ?? miss;
       }
+      if (miss === undefined) continue;
       const { request, invoked: from, completed: until = from } = read;
-      if (miss !== undefined) reads.stale.push({ request, from, until, isEventual, ...miss });
+      const { since, ...found } = miss;
+      reads.stale.push({
+        ...{ request, from, until, isEventual, age: from - toTime(since), ...found },
+        ...(isIncidental(read, miss) && { isIncidental: true }),
+      });
     }
     if (reads.eventual > 0)
       reads.hasEvidence ||= hasObservedWrite(
@@ -81,7 +92,10 @@ export function checkReads(
 export const listStaleReads = (history: History): number[] =>
   checkReads(renumberReusedPositions(history)).stale.map(({ request }) => request);
 
-type Miss = Pick<StaleRead, "age" | "missed" | "isRemote" | "missing">;
+interface Miss extends Pick<StaleRead, "missed" | "isRemote" | "missing"> {
+  /** The instant at which the first missed write was acknowledged. */
+  readonly since: number;
+}
 
 function compareByPosition(read: Operation, { acknowledged }: WriteIndex): Miss | undefined {
   const { since, request: missed } = findMissedWrites(
@@ -89,9 +103,7 @@ function compareByPosition(read: Operation, { acknowledged }: WriteIndex): Miss 
     read.version!,
     getStart(read),
   );
-  return since === undefined
-    ? undefined
-    : { age: read.invoked - toTime(since), missed, isRemote: false };
+  return since === undefined ? undefined : { since, missed, isRemote: false };
 }
 
 /** A read that returned siblings is as fresh as its freshest value. */
@@ -102,7 +114,7 @@ function compareByValue(read: Operation, name: string, items: WrittenItems): Mis
   const seen = states.findOutdatedByValue(read, values);
   if (seen === undefined) return undefined;
   return {
-    age: read.invoked - toTime(seen.until),
+    since: seen.until,
     missed: seen.replacedBy!.request,
     isRemote: seen.replacedBy!.key !== read.key,
     ...(values[0] === undefined && {

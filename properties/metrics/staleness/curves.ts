@@ -49,12 +49,7 @@ export function computeStaleness(
   readonly ages: CountedValues;
 } {
   const history = renumberReusedPositions(omitUnobservedItems(recorded));
-  const {
-    facts: queries,
-    stale: staleQueries,
-    missing,
-    revisedPages,
-  } = checkQueries(history, indexes);
+  const { facts: queries, stale, missing, revisedPages } = checkQueries(history, indexes);
   const revised =
     revisedPages.size === 0
       ? history.operations
@@ -71,14 +66,16 @@ export function computeStaleness(
   const onPart = (part: readonly Operation[], index: WriteIndex): void => {
     if (hasWeakReads) recordReads(tallies, part, index);
   };
-  const reads = checkReads({ ...history, operations }, onPart);
+  const allReads = checkReads({ ...history, operations }, onPart);
+  const isCounted = ({ isIncidental }: StaleRequest) => !isIncidental;
+  const reads = { ...allReads, stale: allReads.stale.filter(isCounted) };
   // Without the items that a query omitted, a curve would show only the writes that were found.
   for (const { type, ages: omitted = [] } of hasWeakReads ? missing : [])
     for (const age of omitted) {
       tallies[type].noteRead(1);
       tallies[type].noteWrite(age, false);
     }
-  const absent = reads.stale.flatMap(({ missing: writer, isEventual }): MissingItems[] =>
+  const absent = allReads.stale.flatMap(({ missing: writer, isEventual }): MissingItems[] =>
     writer
       ? [{ type: isEventual ? "eventual" : "strong", count: 1, own: Number(writer === "own") }]
       : [],
@@ -95,7 +92,7 @@ export function computeStaleness(
   return {
     reads,
     queries,
-    staleQueries,
+    staleQueries: stale.filter(isCounted),
     metrics,
     ages,
     curves: readTypes.flatMap((type) => tallies[type].curve() ?? []),

@@ -142,7 +142,7 @@ export function createRequestObserver(
         }
         const logicalRequest = pending.get(effect.message.request)?.logicalRequest;
         if (logicalRequest === undefined || !isFirstAttempt(logicalRequest)) continue;
-        if (omitsReadBacks && logicalRequest.isReadBack) continue;
+        if (omitsReadBacks && logicalRequest.readsBack !== undefined) continue;
         operations.push({
           ...scriptClient,
           at: move.event.at,

@@ -219,3 +219,46 @@ test("the visibility curve counts the items that a query of the index did not fi
   t.true(incomplete > total / 4);
   t.deepEqual([items, items - current], [total, incomplete]);
 });
+
+const statusTable = "table: { indexes: [{ name: by-status, partitionKey: status }] }";
+const byStatus = "rate: 40, requests: put, index: by-status, attributes: { status: 3 }";
+const lagging = "settings: { standbyReads: on, applyDelay: 200ms }";
+
+test("a figure counts only the write that is read back, and a check counts all [slow]", async (t) => {
+  const setups = [
+    ["dynamodb", `keys: 1000, ${byStatus}`, statusTable, "staleQueries"],
+    ["dynamodb", `keys: 2, ${byStatus}`, statusTable, "staleQueries"],
+    ["dynamodb", `keys: 1000, batch: 2, ${byStatus}`, statusTable, "staleQueries"],
+    ["postgres", "keys: 5, rate: 20, writes: 1", lagging, "staleReads"],
+  ] as const;
+  for (const [system, workload, rest, metric] of setups) {
+    const run = async (after: string) => {
+      const text = `systems: [${system}]
+workload: { ${workload}, readBack: { after: ${after} } }
+${rest}
+duration: 3s
+expect: { holds: no-stale-reads, metrics: { ${metric}: { max: 0 } } }`;
+      const { measures, properties } = simulate(await parseScenario(text), { seed: 1 }).cases[0]!;
+      const find = (field: "name" | "metric", value: string) =>
+        properties.find((each) => each[field] === value)!.verdict;
+      return [measures[metric]!.value > 0, find("metric", metric), find("name", "no-stale-reads")];
+    };
+    t.deepEqual(await run("1500ms"), [false, "holds", "broken"], workload);
+    t.deepEqual(await run("0ms"), [true, "broken", "broken"], workload);
+  }
+});
+
+test("each read names the write that it reads back [slow]", async (t) => {
+  for (const [system, requests] of [
+    ["dynamodb", "put, batch: 5"],
+    ["dynamodb", "transact-put"],
+    ["postgres", "interactive-transaction"],
+  ] as const) {
+    const workload = `rate: 10, requests: ${requests}, readBack: { after: 30ms, remote: true }`;
+    const { attempts } = (await runEachSystem(file(system, workload)))[0]!;
+    for (const { key, readsBack } of attempts.filter(isRead)) {
+      const write = attempts.find(({ request }) => request === readsBack)!;
+      t.true(write.outcome === "ok" && (write.parts ?? [write]).some((it) => it.key === key));
+    }
+  }
+});

@@ -138,5 +138,5 @@ export type {
   SplitFacts,
   ThrottlingFacts,
 } from "../../properties/results/table-facts.ts";
-export type { ZoneFacts } from "../../properties/results/zone-facts.ts";
+export type { ZoneFacts, ZoneLatencies } from "../../properties/results/zone-facts.ts";
 export type { Chargeable } from "../../sim/parts/items/prices.ts";

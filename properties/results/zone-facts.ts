@@ -17,3 +17,12 @@ export interface ZoneFacts {
   /** The greatest age of a write that a read missed, at any time of the run. */
   readonly staleness?: number;
 }
+
+/** A median latency for the clients of each zone or, if they are in several Regions, of each Region. */
+export interface ZoneLatencies {
+  /** The metric that pools them, such as `writeLatencyP50`. */
+  readonly metric: string;
+  readonly kind: "zone" | "region";
+  /** In µs, by the name of the zone or Region. */
+  readonly medians: Readonly<Record<string, number>>;
+}

@@ -1,15 +1,16 @@
-/** The requests of each tenant or phase, which the rest of a result pools. */
+/** The requests of each tenant, phase or zone, which the rest of a result pools. */
 
+import { describePlaces } from "../../properties/facts/place-names.ts";
 import { isPrecise } from "../../properties/metrics/bounds.ts";
-import { formatMetric } from "../../properties/metrics/metric-labels.ts";
+import { formatMetric, getMetricLabel } from "../../properties/metrics/metric-labels.ts";
 import { degradingWait } from "../../properties/outcome/availability.ts";
 import { describeMeasure } from "../../properties/outcome/metric-columns.ts";
 import { findEarlyStop } from "../../properties/outcome/outcome.ts";
 import type { Scorecard, ScorecardCell } from "../../properties/outcome/scorecard.ts";
 import { getCaseLabel } from "../../properties/results/lead.ts";
 import type { Measure } from "../../properties/results/measure.ts";
-import type { RunResult } from "../../properties/results/run-result.ts";
-import { countText, shareText } from "../../sim/parts/text/number-text.ts";
+import type { CaseResult, RunResult } from "../../properties/results/run-result.ts";
+import { countText, lengthText, shareText } from "../../sim/parts/text/number-text.ts";
 
 type Describe = (find: (name: string) => Measure | undefined) => ScorecardCell | undefined;
 
@@ -46,28 +47,55 @@ const columns: Readonly<Record<string, Describe>> = {
   "Read p99": describeMetric("readLatencyP99"),
 };
 
-/** Returns no table if the run has no tenants, or a written answer that says what matters. */
+/** Returns no table if the run has a written answer that says what matters. */
 export function listTenantTables(run: RunResult): readonly Scorecard[] {
-  const rows = (run.subject ? [] : run.cases)
-    .filter((each) => !findEarlyStop(each))
-    .flatMap((each) =>
-      (each.facts.tenants ?? []).map((tenant) => ({
-        name: run.cases.length === 1 ? tenant : `${getCaseLabel(run, each)}: ${tenant}`,
-        cells: Object.values(columns).map((describe) =>
-          describe((name) => each.measures[`${tenant}.${name}`]),
-        ),
-      })),
-    );
-  if (rows.length === 0) return [];
+  const cases = (run.subject ? [] : run.cases).filter((each) => !findEarlyStop(each));
+  return [createTenantTable, createZoneTable]
+    .map((create) => create(run, cases))
+    .filter(({ rows }) => rows.length > 0);
+}
+
+const nameRow = (run: RunResult, result: CaseResult, name: string): string =>
+  run.cases.length === 1 ? name : `${getCaseLabel(run, result)}: ${name}`;
+
+function createZoneTable(run: RunResult, cases: readonly CaseResult[]): Scorecard {
+  const rows = cases.flatMap((each) =>
+    (each.facts.zoneLatencies ?? []).map(({ metric, kind, medians }) => ({
+      name: nameRow(run, each, getMetricLabel(metric)),
+      byPlace: new Map(
+        Object.entries(medians).map(([place, median]) => [
+          `From ${describePlaces({ kind, names: [place] })}`,
+          { text: lengthText(median) },
+        ]),
+      ),
+    })),
+  );
+  const places = [...new Set(rows.flatMap(({ byPlace }) => [...byPlace.keys()]))].sort();
+  return {
+    subject: "Latency",
+    columns: places,
+    rows: rows.map(({ name, byPlace }) => ({ name, cells: places.map((it) => byPlace.get(it)) })),
+    requiredColumns: places.length,
+    notes: [],
+  };
+}
+
+function createTenantTable(run: RunResult, cases: readonly CaseResult[]): Scorecard {
+  const rows = cases.flatMap((each) =>
+    (each.facts.tenants ?? []).map((tenant) => ({
+      name: nameRow(run, each, tenant),
+      cells: Object.values(columns).map((describe) =>
+        describe((name) => each.measures[`${tenant}.${name}`]),
+      ),
+    })),
+  );
   const isShown = (_: unknown, at: number) =>
     rows.some(({ cells }) => cells[at] && cells[at].text !== "None");
-  return [
-    {
-      subject: "Workload",
-      columns: Object.keys(columns).filter(isShown),
-      rows: rows.map((row) => ({ ...row, cells: row.cells.filter(isShown) })),
-      requiredColumns: 2,
-      notes: [],
-    },
-  ];
+  return {
+    subject: "Workload",
+    columns: Object.keys(columns).filter(isShown),
+    rows: rows.map((row) => ({ ...row, cells: row.cells.filter(isShown) })),
+    requiredColumns: 2,
+    notes: [],
+  };
 }

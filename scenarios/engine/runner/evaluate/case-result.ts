@@ -8,6 +8,7 @@ import { summarizeWrites } from "../../../../properties/facts/losses.ts";
 import { findBusiestResource } from "../../../../properties/facts/machine-load.ts";
 import { measureSides, summarizeSides } from "../../../../properties/facts/sides.ts";
 import { summarizeStaleness } from "../../../../properties/facts/staleness.ts";
+import { summarizeZoneLatencies } from "../../../../properties/facts/zone-latencies.ts";
 import { summarizeZones } from "../../../../properties/facts/zones.ts";
 import { filterEffectiveFaults } from "../../../../properties/generators/fault-atlas.ts";
 import { findCartAdditions } from "../../../../properties/history-analysis/cart-changes.ts";
@@ -228,6 +229,7 @@ export function buildCaseResult(
     ...(ineffectiveFaults > 0 && { ineffectiveFaults }),
     ...(faultEffects.length > 0 && { faultEffects }),
     ...summarizeZones(history, staleness.reads.stale),
+    ...summarizeZoneLatencies(history),
     ...observers.topology.facts(),
     ...(!stopped && findAssumedValues({ ...clientFacts, ...systemFacts }, assembled)),
     ...listSdkVersions(assembled.clientGroups),

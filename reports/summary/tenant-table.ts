@@ -58,19 +58,31 @@ export function listTenantTables(run: RunResult): readonly Scorecard[] {
 const nameRow = (run: RunResult, result: CaseResult, name: string): string =>
   run.cases.length === 1 ? name : `${getCaseLabel(run, result)}: ${name}`;
 
+/** A single case shows all its latencies, and a table of cases only those that the file names. */
+function isShownLatency({ cases, lead }: RunResult, metric: string): boolean {
+  const limited = cases.flatMap(({ properties }) => properties.flatMap((it) => it.metric ?? []));
+  const stems = [metric, metric.replace(/^\w+Read/, "read")].map((it) => it.replace("P50", ""));
+  const isNamed = (name: string) => stems.some((stem) => name.startsWith(stem));
+  return cases.length === 1 || [...(lead?.metrics ?? []), ...limited].some(isNamed);
+}
+
 function createZoneTable(run: RunResult, cases: readonly CaseResult[]): Scorecard {
   const rows = cases.flatMap((each) =>
-    (each.facts.zoneLatencies ?? []).map(({ metric, kind, medians }) => ({
-      name: nameRow(run, each, getMetricLabel(metric)),
-      byPlace: new Map(
-        Object.entries(medians).map(([place, median]) => [
-          `From ${describePlaces({ kind, names: [place] })}`,
-          { text: lengthText(median) },
-        ]),
-      ),
-    })),
+    (each.facts.zoneLatencies ?? [])
+      .filter(({ metric }) => isShownLatency(run, metric))
+      .map(({ metric, kind, medians }) => ({
+        name: nameRow(run, each, getMetricLabel(metric)),
+        byPlace: new Map(
+          Object.entries(medians).map(([place, median]) => [
+            `From ${describePlaces({ kind, names: [place] })}`,
+            { text: lengthText(median) },
+          ]),
+        ),
+      })),
   );
-  const places = [...new Set(rows.flatMap(({ byPlace }) => [...byPlace.keys()]))].sort();
+  const places = [...new Set(rows.flatMap(({ byPlace }) => [...byPlace.keys()]))].sort(
+    (one, other) => (one < other ? -1 : 1),
+  );
   return {
     subject: "Latency",
     columns: places,

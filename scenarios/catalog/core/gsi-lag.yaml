@@ -27,7 +27,7 @@ cases:
     label: GSI with {indexWcu} WCU
     note:
       - This case has a shortened queue, no burst capacity and no retries.
-      - Under a lasting load, it throttles {sustainedShare}.
+      - Throttling starts when the queue is full, and then stays at {sustainedShare}.
     table: { wcu: 200, rcu: 200, indexes: [{ name: by-state, partitionKey: state, wcu: 10, rcu: 200 }] }
     # Without burst capacity, a short queue fills in seconds instead of minutes.
     settings: { burstSeconds: 0, gsiMinQueueSize: 20 }
@@ -51,7 +51,7 @@ answer:
     after its leader crashed.
   cause:
     case: underprovisioned GSI
-    text: Updates queue for up to {indexLagMax} with {indexWcu} WCU, and a full queue throttles the table.
+    text: Updates queue for up to {indexLagMax} with {indexWcu} WCU.
 headline: [GSI leader crash, underprovisioned GSI]
 picture: lag
 metrics: [indexLagP50, indexLagMax, staleQueries, throttling, requestsFailed]

@@ -2,8 +2,9 @@
 
 import { getLength } from "../../sim/client/outage.ts";
 import { minOutage } from "../../sim/client/outage-attempts.ts";
-import { countText, lengthText, shareText } from "../../sim/parts/text/number-text.ts";
+import { countText, lengthText } from "../../sim/parts/text/number-text.ts";
 import { describePlaces } from "../facts/place-names.ts";
+import { formatShare } from "../facts/small-samples.ts";
 import { overlaps } from "../history-analysis/periods.ts";
 import { type Bounds, formatBounds } from "../metrics/bounds.ts";
 import type { CaseFacts } from "../results/case-facts.ts";
@@ -108,12 +109,13 @@ export function locateSides(cases: readonly MeasuredCase[]): readonly string[] {
 const createSideColumn = (
   subject: string,
   name: string,
-  describe: (sides: readonly SideFacts[]) => ScorecardCell | undefined,
+  describe: (sides: readonly SideFacts[], facts: CaseFacts) => ScorecardCell | undefined,
 ): Column => ({
   heading: subject + name,
   describe: (result) =>
     describe(
       listSides(result).filter((it) => [nameByPlace(it), nameByPosition(it)].includes(name)),
+      result.facts,
     ),
 });
 
@@ -152,19 +154,25 @@ export function listOutageColumns(cases: readonly MeasuredCase[]): readonly Colu
   ];
 }
 
+/** Without this qualification, "Not served" means that a request was never served. */
+export const sideSubject = "Not served while partitioned";
+
 /**
  * The share of a side's requests that was not served before the network partition healed. They need
  * not have failed, because some clients wait.
  */
 export function createUnservedColumn(name: string, access?: "reads" | "writes"): Column {
-  const subject = access ? `${capitalize(access)} not served` : "Not served while partitioned";
-  return createSideColumn(subject, name, (sides) => {
+  const subject = access ? `${capitalize(access)} not served` : sideSubject;
+  return createSideColumn(subject, name, (sides, { smallSamples }) => {
     const counts = sides.flatMap((side) => (access ? side[access] : [side.reads, side.writes]));
     const sum = (field: "sent" | "served") => counts.reduce((total, it) => total + it[field], 0);
     if (sum("sent") === 0) return undefined;
-    const detail = `of ${countText(sum("sent"))} while partitioned`;
     const isServed = sum("served") === sum("sent");
-    const text = isServed ? "None" : shareText(1 - sum("served") / sum("sent"));
+    const text = isServed
+      ? "None"
+      : formatShare(1 - sum("served") / sum("sent"), smallSamples && sum("sent"));
+    const total = `of ${countText(sum("sent"))}`;
+    const detail = `${text.endsWith(total) ? "" : `${total} `}while partitioned`;
     // As a default column, it only divides the problem that the other columns show.
     return { ...(access && { tone: isServed ? "good" : "degraded" }), text, detail };
   });

@@ -14,12 +14,7 @@ import {
 } from "./fact-text.ts";
 import { degraded, type Problem, readMetric } from "./findings.ts";
 import { describeThrottlingCauses } from "./throttling-text.ts";
-import {
-  explainUnserved,
-  formatUnservedShare,
-  isDueToThrottling,
-  listUnserved,
-} from "./unserved-text.ts";
+import { explainUnserved, isDueToThrottling, listUnserved } from "./unserved-text.ts";
 import type { Violation } from "./violations.ts";
 
 /** Next to another problem, the label mentions only failures with at least this share. */
@@ -94,7 +89,7 @@ function listDetails(
   const details = [
     ...failedChecks.map(({ text }) => text),
     ...outages,
-    ...failures.map(formatUnservedShare),
+    ...failures.map(({ share, word }) => `${shareText(share)} ${word}`),
     ...retriedThrottling,
   ];
   if (details.length === 0 && (isDelayedByFault || longestWait >= notableWait))

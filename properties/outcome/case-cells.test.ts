@@ -246,3 +246,42 @@ testRule(
     ["stream", ["streamLagMax"]],
   ],
 );
+
+const few = {
+  ...requests({
+    total: 58,
+    failures: [failure("throttled", 5), failure("failed", 2)],
+    throttledAttempts: 5,
+  }),
+  smallSamples: { requestsServed: 58, staleReads: 58 },
+};
+const sideOf = (sent: number) => ({
+  sides: [side("minority", "b", { writes: { sent, served: 0 } })],
+  smallSamples: {},
+});
+
+testRule(
+  "a share of fewer than 100 requests is a count",
+  (column: string, sketch: Sketch) => cellOf(column)(sketch),
+  [
+    ["requestsFailed", few, like({ text: "5 of 58 throttled, 2 of 58 failed", detail: "" })],
+    ["requestsServed", few, like({ text: "51 of 58" })],
+    ["throttling", few, like({ text: "5 of 58" })],
+    [
+      "consistency",
+      { ...few, ...stale(34 / 58) },
+      like({ text: "34 of 58 reads stale", brief: "34 of 58 stale" }),
+    ],
+    [
+      "consistency",
+      { ...few, queries: [queries("index", { stale: 4 })] },
+      like({ text: "4 of 50 index reads missed an item" }),
+    ],
+    [
+      "minorityWritesNotServed",
+      sideOf(99),
+      like({ text: "99 of 99", detail: "while partitioned" }),
+    ],
+    ["minorityWritesNotServed", sideOf(100), like({ text: "100 %" })],
+  ],
+);

@@ -1,10 +1,11 @@
 import { like, testRule } from "../metrics/rule-table.test-helper.ts";
+import type { Measure } from "../results/measure.ts";
 import { check, cp, createRun, lag, type Sketch, side } from "./cases.test-helper.ts";
 import { describeMeasure, listMetricColumns } from "./metric-columns.ts";
 
 const open = (value: number, unit: string) => ({ value, unit, lower: value, upper: null });
 
-testRule("a metric's cell shows what clients saw", describeMeasure, [
+testRule<[string, Measure]>("a metric's cell shows what clients saw", describeMeasure, [
   ["minorityOutage", { value: 249, unit: "ms" }, { text: "None seen" }],
   [
     "minorityOutage",

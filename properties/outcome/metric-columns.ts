@@ -2,6 +2,7 @@
 
 import { minOutage } from "../../sim/client/outage-attempts.ts";
 import { getSystemFamily } from "../../sim/parts/settings/system-family.ts";
+import { formatShare } from "../facts/small-samples.ts";
 import { getBounds, getOutageScale, isPrecise } from "../metrics/bounds.ts";
 import { findMetricRecord, formatMetric, getMetricLabel } from "../metrics/metric-labels.ts";
 import { findLeadLabel, getCheckLabel } from "../results/lead.ts";
@@ -55,7 +56,8 @@ function describeValue(
   if (check !== undefined)
     return { text: { holds: "yes", broken: "no", unknown: "undecided" }[check.verdict] };
   const metric = name.split("|").find((each) => Object.hasOwn(metrics, each));
-  if (metric !== undefined) return describeMeasure(metric, metrics[metric]!);
+  if (metric !== undefined)
+    return describeMeasure(metric, metrics[metric]!, result.facts.smallSamples?.[metric]);
   // A system omits a metric of errors that is 0, so show that if another case of the system reports it.
   const { harmfulAbove, isZeroIfAbsent } = findMetricRecord(name) ?? {};
   const unit = cases
@@ -65,8 +67,12 @@ function describeValue(
   return unit && harmfulAbove === 0 ? describeMeasure(name, { value: 0, unit }) : undefined;
 }
 
-/** Shows what clients saw. The bounds of what they did not see belong to limits and JSON. */
-export function describeMeasure(name: string, measure: Measure): ScorecardCell {
+/**
+ * Shows what clients saw. The bounds of what they did not see belong to limits and JSON.
+ *
+ * @param sample the number of requests behind a share, if it is small
+ */
+export function describeMeasure(name: string, measure: Measure, sample?: number): ScorecardCell {
   const { states, topic, harmfulAbove, isDamage } = findMetricRecord(name) ?? {};
   const { value, unit } = measure;
   const { lower, upper } = getBounds(measure);
@@ -80,7 +86,9 @@ export function describeMeasure(name: string, measure: Measure): ScorecardCell {
   // The value of a latency is that of the served requests.
   if (topic === "latency" || /Latency\w+FaultsP\d\d$/.test(name))
     return { text: formatMetric(name, { value, unit }) + (isPrecise(measure) ? "" : " if served") };
-  if (harmfulAbove !== 0) return { text: formatMetric(name, measure) };
+  const text =
+    sample && isPrecise(measure) ? formatShare(value, sample) : formatMetric(name, measure);
+  if (harmfulAbove !== 0) return { text };
   if (value === 0) return { text: upper === 0 ? "None" : "None seen" };
-  return { tone: isDamage ? "bad" : "degraded", text: formatMetric(name, measure) };
+  return { tone: isDamage ? "bad" : "degraded", text };
 }

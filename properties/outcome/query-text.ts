@@ -10,12 +10,15 @@ export const querySubjects: Readonly<Record<QueryFacts["source"], string>> = {
 };
 
 /** Every read is checked for outdated items, but only some can be checked for missing items. */
+export const countCheckedQueries = ({ outdated, total, unchecked }: QueryFacts): number =>
+  outdated === 0 ? total - unchecked : total;
+
 export function describeStaleQueries(facts: QueryFacts): string {
-  const { source, stale, outdated, total, unchecked } = facts;
-  const subject = querySubjects[source];
+  const { source, stale, outdated, unchecked } = facts;
+  const [subject, share] = [querySubjects[source], shareText(stale / countCheckedQueries(facts))];
   return outdated === 0
-    ? `${shareText(stale / (total - unchecked))} of ${unchecked > 0 ? "checked " : ""}${subject} missed an item`
-    : `${unchecked > 0 ? "at least " : ""}${shareText(stale / total)} of ${subject} stale`;
+    ? `${share} of ${unchecked > 0 ? "checked " : ""}${subject} missed an item`
+    : `${unchecked > 0 ? "at least " : ""}${share} of ${subject} stale`;
 }
 
 export function describeQueryCounts(facts: QueryFacts): string {

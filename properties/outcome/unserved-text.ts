@@ -4,7 +4,7 @@ import { stillWaiting } from "../../sim/client/request-classes.ts";
 import { type UnservedKind, unservedWords } from "../../sim/client/unserved.ts";
 import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
-import { countOf, shareText } from "../../sim/parts/text/number-text.ts";
+import { countOf } from "../../sim/parts/text/number-text.ts";
 import type { CaseFacts, RequestFacts, UnservedCount } from "../results/case-facts.ts";
 import { describeThrottlingCauses } from "./throttling-text.ts";
 
@@ -41,10 +41,6 @@ export function listUnserved(requests: RequestFacts | undefined): readonly Unser
     })
     .sort((one, other) => other.count - one.count);
 }
-
-/** For example, "55.4 % still waiting". */
-export const formatUnservedShare = ({ share, word }: UnservedGroup): string =>
-  `${shareText(share)} ${word}`;
 
 /** True if a capacity limit is the cause of every request of the group. */
 export const isDueToThrottling = ({ members }: UnservedGroup): boolean =>

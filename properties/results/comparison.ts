@@ -81,7 +81,7 @@ export interface ComparedSystem {
   readonly missingFeatures?: readonly { readonly feature: string; readonly reason: string }[];
   /** Why the system could not run the workload. It then has no metrics and no checks. */
   readonly notComparable?: string;
-  /** For each share that rests on fewer than 30 requests, the number of those requests. */
+  /** For each share that rests on fewer than 100 requests, the number of those requests. */
   readonly smallSamples?: Readonly<Record<string, number>>;
   /** Present if a check failed and the system has an assumption that could be the cause. */
   readonly control?: ControlRun;

@@ -3,6 +3,7 @@
 import { getLength } from "../../sim/client/outage.ts";
 import { unservedWords } from "../../sim/client/unserved.ts";
 import { isSevereLoss } from "../facts/losses.ts";
+import { omitSmallSamples } from "../facts/small-samples.ts";
 import { listOutageColumns } from "../outcome/availability-cells.ts";
 import { getLongestWait, listStandardColumns, namedColumns } from "../outcome/case-cells.ts";
 import { describeConsistency } from "../outcome/consistency.ts";
@@ -86,7 +87,7 @@ export function sampleCells(result: MeasuredCase): readonly SampleCell[] {
   const outages = listOutageColumns([result]).map(({ heading }) => heading);
   return [...new Set([...named.keys(), ...standard])].flatMap((column): SampleCell | [] => {
     const { heading, describe } = column;
-    const { text, brief, tone } = describe(result) ?? {};
+    const { text, brief, tone } = describe(omitSmallSamples(result)) ?? {};
     if (text === undefined) return [];
     const sides = listSidesOfColumn(facts, heading);
     const key = named.get(column) ?? (outages.includes(heading) ? "longestOutage" : "notServed");

@@ -1,5 +1,6 @@
 /** The main table of a comparison. A cell has one value, and its qualification is a note. */
 
+import { countStaleSample, formatShare } from "../../properties/facts/small-samples.ts";
 import {
   createUnservedColumn,
   findLongestOutage,
@@ -20,7 +21,6 @@ import {
 } from "../../properties/outcome/scorecard.ts";
 import type { ComparedSystem, Comparison } from "../../properties/results/comparison.ts";
 import type { MeasuredCase } from "../../properties/results/run-result.ts";
-import { shareText } from "../../sim/parts/text/number-text.ts";
 import { groupByCap, wasPartitioned } from "./cap-groups.ts";
 import { dependsOnAssumption, describeLevels } from "./scorecard.ts";
 import { addStrips } from "./strips.ts";
@@ -37,8 +37,8 @@ interface BriefColumn {
 
 const { requestsFailed, longestOutage, consistency, lost, throttling } = standardColumns;
 
-/** Long enough for "80.5 % still waiting" and "not linearizable*". */
-const maxCellLength = 20;
+/** Long enough for "80 of 99 still waiting" and "not linearizable*". */
+const maxCellLength = 22;
 
 /**
  * Shortens the full scorecard, and also returns the columns that it omits and each system's notes.
@@ -187,7 +187,8 @@ function shortenOutage(cell: ScorecardCell, system: ComparedSystem): BriefCell {
 
 function describeStaleReads(result: MeasuredCase): ScorecardCell | undefined {
   const { staleness, linearizability } = result.facts;
-  if (staleness?.share) return { tone: "degraded", text: shareText(staleness.share) };
+  if (staleness?.share)
+    return { tone: "degraded", text: formatShare(staleness.share, countStaleSample(result.facts)) };
   const isFresh =
     staleness || linearizability?.verdict === "holds" || result.measures.staleReads?.value === 0;
   return isFresh ? { text: "None" } : undefined;

@@ -47,7 +47,7 @@ export function createComparisonLayout(
     ...listAssumptionNotes(compared.map(({ name, result }) => ({ ...result!.facts, label: name }))),
   ];
   if (systems.filter(wasPartitioned).some(servesAfterHealing))
-    sharedNotes.push('"Not served" means failed, or still waiting when the partition ended.');
+    sharedNotes.push("A side's share includes requests served only after the partition.");
   if (verdict === "holds" && table.rows.some(isMarkedRow))
     sharedNotes.push("The results with ✖ violate no guarantee at these settings.");
   const run = { verdict, cases: systems.flatMap(({ result }) => result ?? []) };

@@ -1,3 +1,4 @@
+import { formatShare } from "../../properties/facts/small-samples.ts";
 import { measureText } from "../../properties/metrics/measure-text.ts";
 import type { ComparedSystem } from "../../properties/results/comparison.ts";
 import type { Measure } from "../../properties/results/measure.ts";
@@ -14,8 +15,7 @@ export function formatSystemMetric(
   name: string,
 ): string | undefined {
   const [metric, sample] = [figures[name], smallSamples[name]];
-  // A percentage of a few requests would look more precise than it is.
-  if (metric && sample !== undefined) return `${Math.round(metric.value * sample)} of ${sample}`;
+  if (metric && sample !== undefined) return formatShare(metric.value, sample);
   // A repeated increment can hide a lost one.
   const isLowerBound = name === "appliedTwice" && Boolean(metric?.value);
   return metric && `${isLowerBound ? "at least " : ""}${formatComparisonMetric(metric)}`;

@@ -1,9 +1,11 @@
 /** Adds a strip for each database and side, which shows what happened to its requests over time. */
 
+import { formatShare } from "../../properties/facts/small-samples.ts";
+import { sideSubject } from "../../properties/outcome/availability-cells.ts";
 import { capitalize } from "../../properties/outcome/findings.ts";
 import type { CellPicture, Scorecard, ScorecardCell } from "../../properties/outcome/scorecard.ts";
 import type { Comparison, OutcomeSeries } from "../../properties/results/comparison.ts";
-import { lengthText, shareText } from "../../sim/parts/text/number-text.ts";
+import { lengthText } from "../../sim/parts/text/number-text.ts";
 import { sum } from "../statistics/collections.ts";
 import { listRequestOutcomes } from "./request-outcomes.ts";
 
@@ -39,7 +41,10 @@ const shareWords = { unserved: "not served", late: "late" };
 const describeShares = ({ totals }: OutcomeSeries, ...fields: (keyof typeof shareWords)[]) =>
   fields
     .filter((field) => totals?.[field])
-    .map((field) => `${shareText(totals![field] / totals!.sent)}\u00a0${shareWords[field]}`)
+    .map(
+      (field) =>
+        `${formatShare(totals![field] / totals!.sent, totals!.sent)}\u00a0${shareWords[field]}`,
+    )
     .join(", ") || undefined;
 
 /**
@@ -54,7 +59,7 @@ export function addStrips(scorecard: Scorecard, comparison: Comparison): Scoreca
   if (names.length === 0) return scorecard;
   const { columns, sharedHeading, requiredColumns } = scorecard;
   const headings = columns.map((heading, at) =>
-    at < (sharedHeading?.span ?? 0) ? `Not served, ${heading} side` : heading,
+    at < (sharedHeading?.span ?? 0) ? `${sideSubject}, ${heading} side` : heading,
   );
   const sides = headings
     .slice(0, requiredColumns)
@@ -64,7 +69,7 @@ export function addStrips(scorecard: Scorecard, comparison: Comparison): Scoreca
     ...scorecard,
     columns: [
       ...others.map(capitalize),
-      ...headings.flatMap((it, at) => (sides[at] ? [capitalize(sides[at]), "Not served"] : it)),
+      ...headings.flatMap((it, at) => (sides[at] ? [capitalize(sides[at]), sideSubject] : it)),
     ],
     rows: scorecard.rows.map((row, index) => {
       const find = (name?: string) => systems[index]!.course.find((each) => each.name === name);

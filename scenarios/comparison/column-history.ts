@@ -1,7 +1,6 @@
 /** Reads what a comparison shows of a column's history, which the result of its case does not keep. */
 
 import { acknowledgedWritesSurvive } from "../../properties/checks/histories/acknowledged-writes-survive.ts";
-import { isAnsweredRead } from "../../properties/checks/histories/all-requests-linearizable.ts";
 import { createUnknownFinding } from "../../properties/contracts/property.ts";
 import { mergeRegionalReplicas } from "../../properties/history-analysis/history-rewrite.ts";
 import { iterateRequests, type LogicalRequest } from "../../properties/metrics/availability.ts";
@@ -10,7 +9,6 @@ import {
   findMetricRecord,
   selectMetrics,
 } from "../../properties/metrics/metric-labels.ts";
-import { minSample } from "../../properties/outcome/case-outcome.ts";
 import type { CheckOutcome } from "../../properties/results/comparison.ts";
 import { consistency } from "../../properties/results/metric-records/consistency-records.ts";
 import type { CaseResult } from "../../properties/results/run-result.ts";
@@ -53,7 +51,6 @@ export function readColumnHistory(
     const isShare = findMetricRecord(name)?.unit === "share";
     return [name, isShare ? { ...measure, unit: "share" } : measure] as const;
   });
-  const samples = { ...availability.samples, staleReads: load.filter(isAnsweredRead).length };
   const finding =
     details.linearizability ?? createUnknownFinding("the history is incomplete or too long");
   const checks = hasWritten
@@ -66,8 +63,8 @@ export function readColumnHistory(
   return {
     figures: Object.fromEntries(figures),
     smallSamples: Object.fromEntries(
-      Object.entries(samples).filter(
-        ([it, count]) => count < minSample && figures.some(([name]) => name === it),
+      Object.entries(facts.smallSamples ?? {}).filter(([it]) =>
+        figures.some(([name]) => name === it),
       ),
     ),
     linearizable: {

@@ -1,3 +1,4 @@
+import { omitSmallSamples } from "../../properties/facts/small-samples.ts";
 import { toCellImpact } from "../../properties/fault-matrix/cell-impact.ts";
 import { summarizeMatrix } from "../../properties/fault-matrix/matrix.ts";
 import type {
@@ -82,7 +83,10 @@ export async function runCell(
     label,
     tone,
     scorecard: Object.fromEntries(
-      Object.entries(standardColumns).map(([name, { describe }]) => [name, describe(only)]),
+      Object.entries(standardColumns).map(([name, { describe }]) => [
+        name,
+        describe(omitSmallSamples(only)),
+      ]),
     ),
     cap: describeCap(only),
   };

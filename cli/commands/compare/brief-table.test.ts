@@ -45,7 +45,7 @@ Gave up both
   note   mongodb:majority+local: no stale reads seen, but not linearizable
   note   dynamodb; dynamodb:eventual: the failover time is assumed (settings
          failureDetectionTimeout, leaderLease)
-  note   "Not served" means failed, or still waiting when the partition ended.
+  note   A side's share includes requests served only after the partition.
   note   The results with ✖ violate no guarantee at these settings.
 
 Outages and setups: --verbose
@@ -81,6 +81,6 @@ test("a qualification of an outage is a note [slow]", async (t) => {
 
 test("--pacelc groups the databases in both runs [slow]", async (t) => {
   const { text } = await compare(t, "cp-vs-ap --pacelc --systems postgres:on");
-  t.regex(text, /in a partition .* Gave up availability postgres:on 0 %/);
+  t.regex(text, /in a partition .* Gave up availability postgres:on 0 of 91 /);
   t.regex(text, /without faults .* Gave up latency postgres:on /);
 });

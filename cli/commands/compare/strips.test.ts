@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
+import { formatShare } from "../../../properties/facts/small-samples.ts";
 import type { Comparison } from "../../../properties/results/comparison.ts";
 import { checkBothLayouts, openBrowser, openPage } from "../../../reports/browser.test-helper.ts";
 import { createComparisonLayout } from "../../../reports/comparison/layout.ts";
@@ -9,7 +10,6 @@ import { sum } from "../../../reports/statistics/collections.ts";
 import { compare } from "../../../scenarios/comparison/compare.ts";
 import { loadContenders } from "../../../scenarios/comparison/contenders.ts";
 import { parseScenario } from "../../../scenarios/scenario-file/scenario-file.ts";
-import { shareText } from "../../../sim/parts/text/number-text.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 
 async function compareFile(text: string): Promise<Comparison> {
@@ -39,7 +39,7 @@ for (const [name, faults, headings] of [
     const { columns, rows } = createComparisonLayout(comparison, { isPage: true }).table;
     t.deepEqual(
       columns.slice(0, 2 * headings.length),
-      headings.flatMap((it) => [it, "Not served"]),
+      headings.flatMap((it) => [it, "Not served while partitioned"]),
     );
     const shown = rows.flatMap(({ cells }) => headings.map((_, at) => cells[2 * at + 1]!));
     const counted = comparison.systems.flatMap(({ course }) => course.map(({ totals }) => totals!));
@@ -48,7 +48,7 @@ for (const [name, faults, headings] of [
       counted
         .map(
           ({ sent, unserved, late }) =>
-            `${unserved ? shareText(unserved / sent) : "none"}; ${late ? `${shareText(late / sent)}\u00a0late` : undefined}`,
+            `${unserved ? formatShare(unserved / sent, sent) : "none"}; ${late ? `${formatShare(late / sent, sent)}\u00a0late` : undefined}`,
         )
         .sort(),
     );

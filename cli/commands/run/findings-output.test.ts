@@ -19,7 +19,7 @@ table: {maxWcu: 1, indexes: [${index("state")}]}
 workload: {rate: 30/s, writes: 1}
 duration: 1s`);
   const text = renderShortResult(result, layout);
-  t.regex(text, /^ {2}dynamodb +63\s% throttled .* 113\sms +\$98\.55$/m);
+  t.regex(text, /^ {2}dynamodb +17 of 27 throttled .* 113\sms +\$98\.55$/m);
   t.regex(text, /^ {2}postgres:on +none .* – +–$/m);
   t.regex(text, /throttled \(at the table's on-demand maximum of 1\sWCU\)/);
 });

@@ -30,7 +30,7 @@ test.serial(
     for (const row of [
       "follower crash | none seen | 0",
       "W=1, failover | 23 | 1.83 s to 2.03 s with rollback",
-      "DynamoDB | 1.6 % | 100 % | none",
+      "DynamoDB | 1.6 % | 93 of 93 | none",
       "healthy GSI | 8.01 ms | 70.1 ms | 5 of 29 | none",
     ])
       t.true(text.includes(`\n  ${row}\n`), row);

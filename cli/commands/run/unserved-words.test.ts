@@ -31,7 +31,7 @@ test("requests that waited for a failover are not called failed", async (t) => {
   t.regex(text, /outcome: .* % of requests still waiting when the workload ended/);
   t.notRegex(text, /(\d|requests) failed/);
   const both = await run(t, withKeys({ systems: ["dynamodb", failover.systems] }), ...once);
-  t.regex(both.text, /not served .* mongodb:majority [\d.]+ % still waiting/);
+  t.regex(both.text, /not served .* mongodb:majority \d+ of \d+ still waiting/);
   const study = await run(t, withKeys({}), "--seeds", "2", "--no-report");
   t.regex(study.text, /still waiting/);
   t.notRegex(study.text, /(%|requests) failed/);

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { parse } from "yaml";
 import { relateToFaults } from "../../../properties/facts/incident-periods.ts";
+import { omitSmallSamples } from "../../../properties/facts/small-samples.ts";
 import { summarizeMatrix } from "../../../properties/fault-matrix/matrix.ts";
 import { describeCap, standardColumns } from "../../../properties/outcome/case-cells.ts";
 import type { CaseResult } from "../../../properties/results/run-result.ts";
@@ -51,7 +52,9 @@ export async function* checkMatrixCell({
     "CAP label": [shown.cap, describeCap(replay)],
     figures: [
       Object.keys(standardColumns).map((name) => shown.scorecard?.[name]?.text),
-      Object.values(standardColumns).map(({ describe }) => describe(replay)?.text),
+      Object.values(standardColumns).map(
+        ({ describe }) => describe(omitSmallSamples(replay))?.text,
+      ),
     ],
     "check verdicts": [listVerdicts(result.cases[0]!), listVerdicts(replay)],
     "exit code": [exitCode[shown.verdict], alone.code],

@@ -2,6 +2,7 @@
 
 import { isDeepStrictEqual } from "node:util";
 import { relateToFaults } from "../../../properties/facts/incident-periods.ts";
+import { omitSmallSamples } from "../../../properties/facts/small-samples.ts";
 import { createRunScorecard } from "../../../properties/outcome/run-scorecard.ts";
 import type { Scorecard } from "../../../properties/outcome/scorecard.ts";
 import type { ComparedSystem, Comparison } from "../../../properties/results/comparison.ts";
@@ -127,7 +128,11 @@ async function* checkSamples({ seed, result, cases, store }: FileRun): Complaint
   for (const [index, own] of cases.entries()) {
     const { facts, fingerprint } = samples![index]!;
     const [label] = Object.keys(points[index]!.capLabels ?? {});
-    const scorecard = createDefaultScorecard(result);
+    // A study gives a percentage where a run gives "5 of 29".
+    const scorecard = createDefaultScorecard({
+      ...result,
+      cases: result.cases.map(omitSmallSamples),
+    });
     for (const { heading, median } of points[index]!.cells ?? []) {
       const cell = scorecard.rows[index]!.cells[scorecard.columns.indexOf(heading)];
       if (cell && cell.text !== median.text)

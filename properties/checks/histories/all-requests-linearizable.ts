@@ -48,7 +48,7 @@ function checkWithoutCounterValues(operations: readonly Operation[]): Finding {
   );
 }
 
-export const isAnsweredRead = ({ kind, outcome }: Operation): boolean =>
+const isAnsweredRead = ({ kind, outcome }: Operation): boolean =>
   kind === "get" && outcome === "ok";
 
 /** Removes an operation's level, so that checks treat it as linearizable. */

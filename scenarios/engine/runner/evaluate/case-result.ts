@@ -7,6 +7,7 @@ import { findIncidents } from "../../../../properties/facts/incidents.ts";
 import { summarizeWrites } from "../../../../properties/facts/losses.ts";
 import { findBusiestResource } from "../../../../properties/facts/machine-load.ts";
 import { measureSides, summarizeSides } from "../../../../properties/facts/sides.ts";
+import { countSmallSamples } from "../../../../properties/facts/small-samples.ts";
 import { summarizeStaleness } from "../../../../properties/facts/staleness.ts";
 import { summarizeZoneLatencies } from "../../../../properties/facts/zone-latencies.ts";
 import { summarizeZones } from "../../../../properties/facts/zones.ts";
@@ -220,6 +221,13 @@ export function buildCaseResult(
   const facts: CaseFacts = {
     ...clientFacts,
     ...systemFacts,
+    smallSamples: countSmallSamples(
+      history,
+      measures,
+      { sides: sideFacts, queries: staleness.queries },
+      staleness.reads,
+      availability.samples,
+    ),
     ...(tenants.length > 0 && { tenants }),
     ...(sideFacts.length > 0 && { sides: sideFacts }),
     writes: summarizeWrites({ lost, measures, evidence, properties, weakReadCause, overwrites }),

@@ -34,7 +34,7 @@ export function everyScenarioHolds(
  * occurs on at least one. It runs every combination of a file's `vary`, and returns all results.
  *
  * @throws CheckFailure with the minimal failing run and replay instructions
- * @throws Error if the runs were inconclusive or an expected failure never occurred
+ * @throws Error if the verdict is unknown or an expected failure never occurred
  */
 export function everySeedHolds(
   scenario: Scenario,

@@ -33,7 +33,7 @@ test("a short cell keeps lost data, a wrong result and a failed check beside any
     }
   t.is(
     abbreviateCell(createCell([], { verdict: "unknown" }), false).text,
-    "none seen; check undecided",
+    "none seen; check unknown",
   );
 });
 

@@ -41,7 +41,7 @@ export function listDamage({
   ].flat();
 }
 
-const verdictTexts = { holds: "", broken: "check failed", unknown: "check undecided" };
+const verdictTexts = { holds: "", broken: "check failed", unknown: "check unknown" };
 
 /**
  * `omitted` is the outage that the text leaves to a note. A page adds it, because it decides the color.

@@ -57,7 +57,7 @@ testRule(
       (["holds", "broken", "unknown"] as const).map((verdict) => ({
         checks: [check("y"), check("x", { verdict, label: "ordered" })],
       })),
-      ["Ordered: yes, no, undecided"],
+      ["Ordered: yes, no, unknown"],
     ],
     [
       ["carts", "bags"],

@@ -54,7 +54,7 @@ function describeValue(
   const metrics = result.measures;
   const check = result.properties.find((each) => each.name === name);
   if (check !== undefined)
-    return { text: { holds: "yes", broken: "no", unknown: "undecided" }[check.verdict] };
+    return { text: { holds: "yes", broken: "no", unknown: "unknown" }[check.verdict] };
   const metric = name.split("|").find((each) => Object.hasOwn(metrics, each));
   if (metric !== undefined)
     return describeMeasure(metric, metrics[metric]!, result.facts.smallSamples?.[metric]);

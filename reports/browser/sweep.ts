@@ -51,7 +51,7 @@ interface CellPosition {
 const resultsByLetter = {
   h: { name: "holds", symbol: "✔ ", text: "every check passed" },
   b: { name: "broken", symbol: "✖ ", text: "failed" },
-  u: { name: "unknown", symbol: "? ", text: "inconclusive" },
+  u: { name: "unknown", symbol: "? ", text: "had an unknown result" },
   c: { name: "crash", symbol: "✖ ", text: "threw an exception" },
   "-": { name: "none", symbol: "", text: "not run" },
 } as const;

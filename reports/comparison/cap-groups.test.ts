@@ -16,11 +16,11 @@ function findGroup(sides: readonly (boolean | undefined)[], verdict: string, abs
 
 test("a group claims only what the run decided", (t) => {
   t.is(findGroup([true, true], "holds"), "Gave up nothing in this run");
-  t.is(findGroup([true, false], "unknown"), "Gave up availability; consistency undecided");
-  t.is(findGroup([true, true], "unknown"), "Stayed available; consistency undecided");
-  t.is(findGroup([true, undefined], "broken"), "Gave up consistency; availability undecided");
-  t.is(findGroup([true, undefined], "holds"), "Stayed consistent; availability undecided");
-  t.is(findGroup([true, undefined], "unknown"), "Availability and consistency undecided");
+  t.is(findGroup([true, false], "unknown"), "Gave up availability; consistency unknown");
+  t.is(findGroup([true, true], "unknown"), "Stayed available; consistency unknown");
+  t.is(findGroup([true, undefined], "broken"), "Gave up consistency; availability unknown");
+  t.is(findGroup([true, undefined], "holds"), "Stayed consistent; availability unknown");
+  t.is(findGroup([true, undefined], "unknown"), "Availability and consistency unknown");
 });
 
 test("a run that stopped early is not classified", (t) => {

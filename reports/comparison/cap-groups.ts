@@ -15,11 +15,11 @@ const groups: readonly (readonly [
   ["Gave up consistency (AP)", true, false],
   ["Gave up both", false, false],
   ["Gave up nothing in this run", true, true],
-  ["Gave up availability; consistency undecided", false, undefined],
-  ["Gave up consistency; availability undecided", undefined, false],
-  ["Stayed available; consistency undecided", true, undefined],
-  ["Stayed consistent; availability undecided", undefined, true],
-  ["Availability and consistency undecided", undefined, undefined],
+  ["Gave up availability; consistency unknown", false, undefined],
+  ["Gave up consistency; availability unknown", undefined, false],
+  ["Stayed available; consistency unknown", true, undefined],
+  ["Stayed consistent; availability unknown", undefined, true],
+  ["Availability and consistency unknown", undefined, undefined],
 ];
 
 const absentGroup = "No result";

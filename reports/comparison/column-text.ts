@@ -52,7 +52,7 @@ export const listSetupWarnings = ({ setup }: ComparedSystem): readonly string[] 
 export const describeMissingFeatures = (features: ComparedSystem["missingFeatures"] = []): string =>
   features.map(({ reason }) => reason).join("; ");
 
-/** Describes the machines that the faults hit, failovers, the control run and inconclusive checks. */
+/** Describes the machines that the faults hit, failovers, the control run and unknown checks. */
 export function describeEvents(
   { setup, result, control, notComparable, linearizable, checks }: ComparedSystem,
   { faults }: Pick<Comparison, "faults">,

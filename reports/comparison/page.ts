@@ -48,7 +48,7 @@ function renderOpening(comparison: Comparison, { layout, table }: PageLayout): M
   const tone = (["bad", "degraded", "good"] as const).find((each) => tones.includes(each));
   // The rows and notes say which check decided a broken verdict.
   const unchecked = describeUncheckedInRun(systems.flatMap(({ result }) => result ?? []));
-  const details = [verdict === "unknown" ? `Inconclusive: ${sentence}` : unchecked.trim()];
+  const details = [verdict === "unknown" ? `Unknown: ${sentence}` : unchecked.trim()];
   return renderSummary(
     { command: "compare", subject: `${scenario}, seed ${seed}`, question: question || scenario },
     { layout, answer: { tone: tone ?? "unknown", label: layout.answer, verdict, details } },

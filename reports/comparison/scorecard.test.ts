@@ -81,10 +81,10 @@ test("a violation of any check outweighs linearizability, and an assumption is m
   t.regex(notes.at(-1)!, /^\* Assumes skew=10ms/);
 });
 
-test("an inconclusive check does not count as consistent", (t) => {
+test("an unknown check does not count as consistent", (t) => {
   const unknown = createSystem({}, { linearizable: { ...violated, verdict: "unknown" } });
   t.is(score(createSystem({})).headline, "db showed no problem.");
-  t.is(score(unknown).headline, "db had an undecided result.");
+  t.is(score(unknown).headline, "db had an unknown result.");
 });
 
 test("rolled-back writes count as lost, and a loss that was not measured is absent", (t) => {

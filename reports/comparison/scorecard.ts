@@ -185,9 +185,9 @@ function listSacrifices(result: MeasuredCase): readonly (string | undefined)[] {
   if (problems.some(Boolean)) return problems;
   if (result.verdict === "broken") return [...problems, "missed an expectation"];
   const isUnchecked = linearizability?.verdict === "unknown" && !consistency.describe(result);
-  // Without request counts, an unknown tone does not mean that a check was undecided.
+  // Without request counts, an unknown tone does not mean that a check reached no verdict.
   if (isUnchecked || (requests && tone === "unknown"))
-    return [...problems, "had an undecided result"];
+    return [...problems, "had an unknown result"];
   return [...problems, tone === "degraded" ? "had degraded service" : "showed no problem"];
 }
 

@@ -45,7 +45,7 @@ function renderCheckRow(
   context: CheckTableContext,
 ): Markup {
   const { name, label, kind, statement, expected, verdict, checked } = property;
-  // Ranks 0 and 1 are the unexpected and the inconclusive results.
+  // Ranks 0 and 1 are the unexpected and the unknown results.
   const attentionClass = rank < 2 ? ` off ${color}` : "";
   return markup`<tr class="check${attentionClass}"><td><span class="${color === undefined ? "soft" : `badge ${color}`}">${symbol && markup`<span aria-hidden="true">${getVerdictGlyph(symbol)}</span>`}${text}</span></td>
 <td>${label !== undefined && markup`<b>${label}</b><br>`}${statement}<span class="under"><code>${name}</code> · ${kindLabels[kind]}</span></td>

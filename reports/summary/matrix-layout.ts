@@ -67,7 +67,7 @@ export function createMatrixLayout(
   return { grid: { ...brief, columns, rows: [...rows, ...yearly] }, lines: toLines(notes) };
 }
 
-/** Gives each distinct reason for a cell's "check failed" or "check undecided". */
+/** Gives each distinct reason for a cell's "check failed" or "check unknown". */
 function describeFailedChecks({ cells, columns }: FaultMatrix): readonly string[] {
   const failed = cells.filter(({ verdict, reason }) => verdict !== "holds" && reason);
   return [...groupBy(failed, ({ reason }) => reason!)].map(([reason, [first, ...others]]) => {

@@ -79,7 +79,7 @@ function formatLimit(run: ComparedRun): string {
 
 function formatMargin(run: ComparedRun): string {
   const { margin, verdict, compared } = run;
-  if (verdict === "unknown") return "undecided";
+  if (verdict === "unknown") return "unknown";
   if (margin === 0) return compared.atMost === 0 ? "none occurred" : "at the limit";
   const size = Math.abs(margin);
   const text = compared.measure.unit.startsWith("share")
@@ -137,7 +137,7 @@ function describeResult(expectation: ExpectationSummary): ScorecardCell {
     };
   if (expectation.isBuiltIn) return { tone: "bad", text: "failed", detail: "a built-in check" };
   if (counts.broken > 0) return { tone: "bad", text: `failed ${on(counts.broken)}` };
-  if (counts.unknown > 0) return { tone: "unknown", text: `? undecided ${on(counts.unknown)}` };
+  if (counts.unknown > 0) return { tone: "unknown", text: `? unknown ${on(counts.unknown)}` };
   const detail = isGuaranteed || runs.length > 0 ? undefined : "not guaranteed";
   return { text: ["✔", "met", on(counts.holds)].join(noBreak), detail };
 }

@@ -113,7 +113,7 @@ function describeLimit({ expectations = [], runs }: StudyPoint, name: string): S
   );
   const describe = (count: number) => `on ${countText(count)} of ${countOf(runs, "seed")}`;
   if (broken) return { tone: "bad", text: `failed ${describe(broken)}` };
-  if (unknown) return { tone: "unknown", text: `? undecided ${describe(unknown)}` };
+  if (unknown) return { tone: "unknown", text: `? unknown ${describe(unknown)}` };
   return { tone: "good", text: `met ${describe(runs)}` };
 }
 

@@ -134,7 +134,7 @@ function drawAxis(
 
 const resultLabels: Readonly<Record<SeedResult | "none", string>> = {
   holds: "all checks passed",
-  unknown: "a check was inconclusive",
+  unknown: "a check had an unknown result",
   broken: "a check failed",
   crash: "quorate itself crashed",
   none: "not run",

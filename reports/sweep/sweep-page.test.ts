@@ -48,7 +48,7 @@ for (const [letters, answer] of [
   [["hhhh"], "All checks passed on all 4 seeds."],
   [["hhbhb"], "linearizable failed on 2 of 5 seeds; all other checks passed."],
   [["bbb"], "linearizable failed on each of 3 seeds; all other checks passed."],
-  [["hhuh"], "No check failed, but a check was inconclusive in 1 of 4 runs."],
+  [["hhuh"], "No check failed, but a check had an unknown result in 1 of 4 runs."],
   [["hch"], "Quorate itself crashed in 1 run."],
   [["---"], "No seeds were run."],
   [["hhh", "hhh"], "All checks passed in all 6 runs of 2 scenarios."],

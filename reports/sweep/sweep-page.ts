@@ -169,7 +169,7 @@ ${failures.slice(0, maxFailureKinds).map((failure, index) => renderFailure(failu
 `;
 }
 
-const resultLabels = { broken: "failed", unknown: "inconclusive", crash: "crashed" } as const;
+const resultLabels = { broken: "failed", unknown: "unknown", crash: "crashed" } as const;
 
 function renderFailure(failure: FailureKind, index: number, rows: SweepView["scenarios"]): Markup {
   const isSingleScenario = rows.length === 1;

@@ -27,7 +27,7 @@ export function summarizeSweep(view: SweepView): string {
       : `in all ${countText(runs)} runs of ${countOf(scenarios.length, noun)}`;
   const unknown = countSweepRuns(view, "unknown");
   if (unknown > 0) {
-    return `No check failed, but a check was inconclusive in ${countText(unknown)} of ${countOf(runs, "run")}.`;
+    return `No check failed, but a check had an unknown result in ${countText(unknown)} of ${countOf(runs, "run")}.`;
   }
   // `idle` lists the checks that should have failed in a control run but passed on every seed.
   if (idle.length > 0) {

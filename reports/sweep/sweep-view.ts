@@ -34,7 +34,7 @@ export interface SweepView {
   readonly evidence?: SearchEvidence;
   /** What a passing verdict does not cover. */
   readonly notes?: readonly string[];
-  /** Why the verdict is unknown although no check failed or was inconclusive. */
+  /** Why the verdict is unknown although no check failed or was unknown. */
   readonly emptyReason?: string | undefined;
   /** Missing if coverage was not measured. */
   readonly coverage?: CoverageView;

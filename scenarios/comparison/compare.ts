@@ -63,7 +63,7 @@ export interface CompareOptions {
   readonly references?: readonly System[];
   /** The time within which a request counts as served. Defaults to 1 s or the scenario's timeout. */
   readonly deadline?: Duration;
-  /** Stops each run after this many events. A stopped column has no metrics, and is undecided. */
+  /** Stops each run after this many events. A stopped column is unknown and has no metrics. */
   readonly maxEvents?: number;
   onProgress?(contender: string, done: Progress): void;
 }

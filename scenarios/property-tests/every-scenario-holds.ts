@@ -158,7 +158,7 @@ class PropertySearch {
     const doubt = findDoubt(verdict);
     if (doubt) {
       const { id, file } = verdict.example ?? {};
-      if (id !== undefined) this.showFailure = () => this.showDraw("the undecided draw", id);
+      if (id !== undefined) this.showFailure = () => this.showDraw("the unknown draw", id);
       throw new Error(`${doubt}\n${source.formatReplay(file)}`);
     }
     if (found.failed && !isFinished)
@@ -240,7 +240,7 @@ class PropertySearch {
       );
     if (isLengthened)
       log.notes.push(
-        "the draw was undecided, and failed when it was repeated with a longer workload",
+        "the draw's result was unknown, and it failed when it was repeated with a longer workload",
       );
     if (counts.draws > 1 && (isRepetition || path.includes(":")))
       log.notes.push(`the tables and charts show the counterexample in place of draw ${id}`);

@@ -69,7 +69,7 @@ export function summarizeVerdicts(
   const totalText = `${total} ${total === 1 ? "history" : "histories"}`;
   const parts = [
     ...describeCount(count("broken"), "broken"),
-    ...describeCount(count("unknown"), "undecided"),
+    ...describeCount(count("unknown"), "unknown"),
     ...(unreadableCount === 0 ? [] : [`${unreadableCount} could not be read`]),
   ];
   const unchecked = checked.reduce(

@@ -58,7 +58,7 @@ test("several files are checked in one command, and the worst verdict wins", asy
   const files = ["holds-mutex.edn", "empty.edn", "broken-bank-sum.edn"];
   const { code, out } = await type("check", ...files);
   t.is(code, 1);
-  t.regex(out, /verdict: broken — of 3 histories, 1 is broken, 1 is undecided\.\n$/);
+  t.regex(out, /verdict: broken — of 3 histories, 1 is broken, 1 is unknown\.\n$/);
   t.is((await type("check", "holds-mutex.edn", "empty.edn")).code, 2);
 });
 

@@ -27,7 +27,7 @@ test("every seed is checked, and the first failure is shown with its command [sl
   t.true(out.endsWith("replay: npx quorate run goes-wrong --seed 5\n"));
 });
 
-test("an undecided check gives the verdict unknown", async (t) => {
+test("an unknown check makes the verdict unknown", async (t) => {
   const { code, out } = await createTestCli(t).type(
     "run",
     "cannot-tell",
@@ -40,7 +40,7 @@ test("an undecided check gives the verdict unknown", async (t) => {
     out,
     "replay: npx quorate run cannot-tell --seed 1\n" +
       "outcome: ? Result unknown on 2 of 2 seeds\n" +
-      "verdict: unknown — a check was undecided on 2 of 2 seeds.\n",
+      "verdict: unknown — a check had an unknown result on 2 of 2 seeds.\n",
   );
 });
 

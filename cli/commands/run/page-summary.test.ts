@@ -180,9 +180,9 @@ test("a limit that cannot last is explained beside a failed one [slow]", async (
   t.true(getOpenText(html).includes(duration), out);
 });
 
-test("a study says where bounds leave its limit undecided [slow]", async (t) => {
+test("a study says where bounds leave its limit unknown [slow]", async (t) => {
   const { html } = await run(t, "run pause.yaml --vary faults.0.for=500ms,3s --seeds 6");
-  t.regex(getOpenText(html), /500ms met on 6 of 6 seeds .* 3s \? undecided on \d of 6 seeds/);
+  t.regex(getOpenText(html), /500ms met on 6 of 6 seeds .* 3s \? unknown on \d of 6 seeds/);
   t.regex(html, /<i class="bound" style/);
 });
 

@@ -47,6 +47,6 @@ test("more unchecked runs, or a check that stopped early, make a search unknown"
   t.is(summarize(99, "system-checked").verdict, "unknown");
   t.like(summarize(1_000, "linearizable"), {
     verdict: "unknown",
-    sentence: "a check was undecided in 1 of 1,000 runs.",
+    sentence: "a check had an unknown result in 1 of 1,000 runs.",
   });
 });

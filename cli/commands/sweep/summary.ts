@@ -193,7 +193,7 @@ function describeVerdict(
   if (verdict === "holds" && gaps !== "") return `no check failed${amongAll("any")}${gaps}.`;
   if (crashes.length > 0)
     return `${countText(crashes.length)} of ${total} threw an exception; the first was ${crashes[0]}`;
-  if (unknown > 0) return `a check was undecided${amongAll(unknown)}.`;
+  if (unknown > 0) return `a check had an unknown result${amongAll(unknown)}.`;
   if (unfailedControl === undefined) return `no check failed${amongAll("any")}.`;
   const check = quoteCheckLabel(unfailedControl.property, unfailedControl.label);
   return noun === "run"

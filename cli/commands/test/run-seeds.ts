@@ -50,7 +50,7 @@ class InconclusiveRun extends Error {
   readonly run: CommandRun;
 
   constructor(run: CommandRun) {
-    super("the run was inconclusive");
+    super("the result of the run is unknown");
     this.run = run;
   }
 }

@@ -83,7 +83,7 @@ export function searchLinearization(
       return {
         verdict: "unknown",
         checked,
-        reason: `the search budget ran out with ${result.open.length} of ${counted(keys.length, "key")} undecided`,
+        reason: `the search budget ran out for ${result.open.length} of ${counted(keys.length, "key")}`,
       };
     case "broken":
       return describeViolation(

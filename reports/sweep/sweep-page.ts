@@ -55,7 +55,7 @@ export function renderSweepPage(view: SweepView): string {
   const names = view.variedScenarios ?? scenarios.map((each) => each.name);
   const name = names.length === 1 ? names[0] : countOf(names.length, "scenario");
   const subject = `${name}, ${formatSeedRange(seeds)}`;
-  const question = view.question || `What happens in ${name} on ${formatSeedRange(seeds)}?`;
+  const question = view.question || name!;
   const setup = `${countOf(view.runs, "run")} of ${names.length > 3 ? name : names.join(", ")}.`;
   // Without a study, only the grid has the commands of single runs.
   const hasGrid = !study || view.verdict !== "holds" || view.runs < view.planned;

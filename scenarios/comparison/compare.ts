@@ -81,8 +81,6 @@ const contenderKeys: OptionKeys<Contender> = {
   unlisted: false,
 };
 
-const neutralQuestion = "How does each database handle the same workload and faults?";
-
 const windowCount = 100;
 
 /**
@@ -170,7 +168,7 @@ export function planComparison(
     tool,
     version,
     scenario: scenario.name,
-    question: question ?? neutralQuestion,
+    question: question ?? "",
     seed,
     requests: identifyRequests(script?.operations ?? []),
     faults: describeFaultBands({ ...shared.assembled, schedule: faults }),

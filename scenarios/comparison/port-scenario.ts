@@ -85,9 +85,7 @@ export async function portScenario(scenario: Scenario, spec: string): Promise<Sc
   const { answer, compared, figures, workload, ...portable } = scenario;
   return {
     ...portable,
-    question:
-      findSharedQuestion(scenario, [contender]) ??
-      `How does ${name} handle the workload and faults of ${scenario.name}?`,
+    question: findSharedQuestion(scenario, [contender]) ?? "",
     claims: [],
     topology,
     ...(portedWorkload && { workload: portedWorkload }),

@@ -127,7 +127,7 @@ export interface Scenario {
   readonly isDemonstration?: true;
   /**
    * Marks a demonstration whose subject is its workload and faults, so that it suits every
-   * database. `compare` and `--system` show this question. Without it, they show a neutral one, and
+   * database. `compare` and `--system` show this question. Without it, they show none, and
    * the scenario's own database keeps the scenario's setup.
    */
   readonly comparedQuestion?: string;

@@ -4,7 +4,6 @@ import { leadPictures } from "../../properties/results/lead.ts";
 import { FaultError } from "../../sim/faults/fault-error.ts";
 import { Fingerprint } from "../../sim/kernel/trace/fingerprint.ts";
 import { extendCapacityModel, getCapacityModel } from "../engine/case-demand.ts";
-import { defaultQuestion } from "../engine/default-question.ts";
 import { type EditInputs, pathListers } from "../engine/overrides/edit-scenario.ts";
 import { resolveVariation } from "../engine/overrides/setting-names.ts";
 import { shortenScenario } from "../engine/overrides/shorten-scenario.ts";
@@ -245,7 +244,7 @@ function readCase(opened: OpenedCase, modules: SystemModules): ParsedCase {
   const sizeError = findSizeError(setup, name, canPlan);
   const whole = scenario({
     name,
-    question: fields.question?.line() ?? defaultQuestion,
+    question: fields.question?.line() ?? "",
     ...(picture && { lead: { picture: picture.oneOf(leadPictures, "the name of a picture") } }),
     source: name,
     file: {

@@ -72,10 +72,7 @@ test("every scenario about one database's setup keeps that setup for its databas
 test("a question stays only above a run that has its subject", async (t) => {
   const getQuestion = async (name: string) => (await findScenario({ scenarios }, name)).question;
   t.is(await getQuestion("network-partition@dynamo"), await getQuestion("network-partition"));
-  t.is(
-    await getQuestion("mongodb-arbiter@dynamo"),
-    "How does dynamo handle the workload and faults of mongodb-arbiter?",
-  );
+  t.is(await getQuestion("mongodb-arbiter@dynamo"), "");
   const line = "compare healthy-day --systems dynamo --length 1s --rate 10/s";
   t.regex((await runAsJson(t, line)).question, /when nothing fails/);
   t.notRegex((await runAsJson(t, `${line} --faults random`)).question, /when nothing fails/);

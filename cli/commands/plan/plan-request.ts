@@ -16,7 +16,6 @@ import {
   listTableWarnings,
 } from "../../../scenarios/capacity/input-warnings.ts";
 import type { PlanOptions } from "../../../scenarios/capacity/plan/plan.ts";
-import { defaultQuestion } from "../../../scenarios/engine/default-question.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { optionsByPath } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
 import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
@@ -100,10 +99,7 @@ export function readPlanRequest(
   return {
     ...findWorstPlan(cases.filter(isPlanned), targets),
     cases: cases.map((each) => (isPlanned(each) ? { name: each.name, plan: each.ownPlan } : each)),
-    question:
-      scenario && !isAboutTable(scenario) && scenario.question !== defaultQuestion
-        ? scenario.question
-        : undefined,
+    question: (scenario && !isAboutTable(scenario) && scenario.question) || undefined,
     parameters: {
       scenario: scenario?.name ?? "my-table",
       seed,

@@ -98,7 +98,7 @@ export function renderRunHeader(request: RunRequest, paint: Paint, width: number
   }));
   const lines: readonly Field[] = [
     ["scenario", scenario.name],
-    ["question", scenario.question],
+    ...(scenario.question ? [["question", scenario.question] as const] : []),
     seeds === undefined ? ["seed", seed] : ["seeds", `${seeds.first} to ${seeds.last}`],
     ...(parameters.mode === "check" ? [["mode", "check"] as const] : []),
     ...listSettingLines(settings),

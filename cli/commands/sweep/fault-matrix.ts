@@ -2,7 +2,6 @@
 
 import type { Command } from "commander";
 import { formatSeedRange } from "../../../properties/study/study-wording.ts";
-import { defaultQuestion } from "../../../scenarios/engine/default-question.ts";
 import { getFileVariation, validateValues } from "../../../scenarios/engine/overrides/variants.ts";
 import { planMatrix } from "../../../scenarios/fault-matrix/matrix-plan.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
@@ -86,9 +85,7 @@ export async function runMatrix(
     flags: { load, table, quotas: changes },
   }).catch(rejectAsUsage);
   // The question of a demonstration is about its own faults, which the matrix replaces.
-  const isOwnQuestion =
-    file && !text && !scenario.isDemonstration && scenario.question !== defaultQuestion;
-  const question = isOwnQuestion ? scenario.question : undefined;
+  const question = file && !text && !scenario.isDemonstration ? scenario.question : undefined;
   const request = {
     ...base,
     parallelism: parseParallelism(flags.jobs),

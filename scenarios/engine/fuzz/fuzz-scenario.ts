@@ -94,7 +94,7 @@ function createDrawnScenario(
   const { recovery } = getSystemTiming(system);
   return {
     name: `${fuzzPrefix}${target}`,
-    question: `Does ${system.name} keep its guarantees under a random configuration, workload and faults?`,
+    question: "",
     source: "swarm testing (Groce et al., ISSTA 2012)",
     claims: [],
     seeds: { first: 1, count: 100 },

@@ -12,7 +12,6 @@ import { type DrawnValues, listDrawnValues } from "../../../properties/study/dra
 import { sampleCases } from "../../../properties/study/sample.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { formatDuration } from "../../../sim/parts/text/duration-text.ts";
-import { defaultQuestion } from "../default-question.ts";
 import type { Scenario } from "../scenario.ts";
 
 export interface RunRecord {
@@ -36,7 +35,7 @@ export function createRunRecord(run: RecordedRun): RunRecord {
     (key) => key.split(".")[0] === "faults" && values[key],
   );
   return {
-    question: scenario.question === defaultQuestion ? undefined : scenario.question,
+    question: scenario.question || undefined,
     cases: sampleCases(result),
     evidence: seedEvidence(result.cases),
     expectations: result.cases.flatMap((_, index) => sampleExpectations(run, index)),

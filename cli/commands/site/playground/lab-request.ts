@@ -114,7 +114,7 @@ export async function runLabRequest(request: LabRequest, catalog: Catalog): Prom
         markup`${renderEvents(partitions)}${tableLines}${notes.map((note) => markup`<p>${note}</p>`)}`,
       ),
       faults: toHtml(renderFaultList(faults, file !== undefined)),
-      result: toHtml(renderResult(recording, !file || file.setup.fields.question !== undefined)),
+      result: toHtml(renderResult(recording)),
     },
   };
 }
@@ -128,7 +128,7 @@ export async function runLabSeeds(state: LabState, catalog: Catalog): Promise<st
     .markup;
 }
 
-function renderResult({ result, cases }: RunRecording, hasQuestion: boolean): Markup {
+function renderResult({ result, cases }: RunRecording): Markup {
   const views = cases.map((each, index) => createCaseView(each, index + 1, cases.length));
   const lead = renderLeadSection(result, views);
   const inspectors = views.map((view) => [
@@ -139,5 +139,5 @@ function renderResult({ result, cases }: RunRecording, hasQuestion: boolean): Ma
   // The lab's picture must stay near its controls, so the findings follow it.
   const { answer, layout } = summarizeRun(result);
   const tables = layout.tables!.filter((table) => !Array.isArray(table));
-  return markup`${hasQuestion && markup`<h2>${result.question}</h2>`}${renderSummaryBody({ answer, layout: { tables } })}${lead?.content}${lead?.findings}<section id="details">${inspectors}</section>`;
+  return markup`${result.question && markup`<h2>${result.question}</h2>`}${renderSummaryBody({ answer, layout: { tables } })}${lead?.content}${lead?.findings}<section id="details">${inspectors}</section>`;
 }

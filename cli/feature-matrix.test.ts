@@ -78,7 +78,7 @@ const commands = {
   compare: "compare f.yaml --seed 1 --jobs 1 --out compare",
   plan: "plan f.yaml --no-report",
   advise: "advise f.yaml",
-  fuzz: "fuzz f.yaml --seeds 1..1 --no-shrink --jobs 1 --out fuzz",
+  fuzz: "fuzz f.yaml --seeds 1..1 --no-shrink --jobs 1 --out fuzz --verbose",
   shrink: "shrink f.yaml --seed 1",
   trace: "trace f.yaml --seed 1 --until 3s",
   film: "film f.yaml --seed 1",

@@ -197,7 +197,7 @@ export function describeSearchEvidence(
       `${countText(faults)} injected, in ${countText(runsWithFaults)} of ${countOf(runs, "run")}`,
     ],
     ...describeWrites(evidence),
-    ...(listsChecks ? [["checked", abbreviate(listed) || "nothing"] as const] : []),
+    ...(listsChecks ? [["checked", abbreviateNames(listed) || "nothing"] as const] : []),
     ...describeSkipped(
       "skipped",
       skipped
@@ -246,7 +246,7 @@ const describeWrites = ({
 const describeSkipped = (label: string, skipped: RunEvidence["skipped"]): EvidenceLines =>
   [...new Set(skipped.map(({ reason }) => reason))].map((reason, index) => {
     const names = skipped.filter((each) => each.reason === reason).map(({ name }) => name);
-    return [index === 0 ? label : "", `${abbreviate(names)}: ${reason}`];
+    return [index === 0 ? label : "", `${abbreviateNames(names)}: ${reason}`];
   });
 
 /**
@@ -255,6 +255,6 @@ const describeSkipped = (label: string, skipped: RunEvidence["skipped"]): Eviden
  */
 const maxNames = 60;
 
-const abbreviate = (names: readonly string[]): string =>
+export const abbreviateNames = (names: readonly string[]): string =>
   names.slice(0, maxNames).join(", ") +
   (names.length > maxNames ? ` and ${names.length - maxNames} more` : "");

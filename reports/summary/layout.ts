@@ -4,7 +4,7 @@ import type { CaseAnswer } from "../../properties/outcome/case-answers.ts";
 import type { Scorecard } from "../../properties/outcome/scorecard.ts";
 import type { Verdict } from "../../properties/results/verdict.ts";
 
-const lineLabels = ["setup", "cause", "note"] as const;
+const lineLabels = ["searched", "setup", "cause", "note"] as const;
 
 export type LabeledLine = readonly [label: (typeof lineLabels)[number], text: string];
 

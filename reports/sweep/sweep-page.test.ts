@@ -28,6 +28,7 @@ function sweepOf(...scenarios: readonly string[]): SweepView {
     command: "npx quorate sweep",
     seeds: { first: 1, last: scenarios[0]!.length },
     verdict: broken.length > 0 ? "broken" : "holds",
+    sentence: "the text of the verdict.",
     runs: runs.length,
     planned: scenarios.join("").length,
     share: "fewer than 3 %",
@@ -45,13 +46,14 @@ function sweepOf(...scenarios: readonly string[]): SweepView {
 }
 
 for (const [letters, answer] of [
-  [["hhhh"], "All checks passed on all 4 seeds."],
+  [["hhhh"], "The text of the verdict."],
   [["hhbhb"], "linearizable failed on 2 of 5 seeds; all other checks passed."],
   [["bbb"], "linearizable failed on each of 3 seeds; all other checks passed."],
-  [["hhuh"], "No check failed, but a check had an unknown result in 1 of 4 runs."],
-  [["hch"], "Quorate itself crashed in 1 run."],
-  [["---"], "No seeds were run."],
-  [["hhh", "hhh"], "All checks passed in all 6 runs of 2 scenarios."],
+  [["hhuh"], "The text of the verdict."],
+  [
+    ["hcb"],
+    "linearizable failed on 1 of 3 seeds; all other checks passed. 1 run threw an exception.",
+  ],
   [
     ["hbb", "hhb"],
     "A check failed in 2 of 2 scenarios: <i>one</i> on 2 of 3 seeds and number-2 on 1 of 3 seeds.",

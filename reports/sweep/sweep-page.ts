@@ -17,7 +17,6 @@ import { renderEvidenceList } from "../panels/evidence-list.ts";
 import { renderStudyWithScript } from "../study/study-page.ts";
 import { summarizeStudy } from "../study/study-summary.ts";
 import { sweepStyle } from "../style/sheets.generated.ts";
-import { toNote } from "../summary/layout.ts";
 import {
   escapeScript,
   join,
@@ -33,15 +32,20 @@ import { describeSweepConfidence, summarizeSweep } from "./sweep-summary.ts";
 import type { FailedCheck, FailureKind, ShrunkView, SweepView } from "./sweep-view.ts";
 
 function createSummary(view: SweepView): ResultSummary {
-  const { verdict, notes = [], study: { study } = {} } = view;
+  const { verdict, answer, lines = [], study: { study } = {} } = view;
   const [checks, confidence] = [summarizeSweep(view), describeSweepConfidence(view)];
-  const unchecked = describeUnchecked(view.evidence?.unchecked).trim();
   if (!study) {
-    const answer = { ...toVerdictAnswer(verdict, checks), details: [unchecked, confidence] };
-    return { layout: { lines: notes.map(toNote) }, answer };
+    // The answer has all that the counts of a single failure could say.
+    const hasCounts = answer && !(view.stoppedAtFailure && view.failures.length === 1);
+    const unchecked = answer && describeUnchecked(view.evidence?.unchecked);
+    const details = [hasCounts ? checks : unchecked, confidence];
+    return {
+      layout: { lines },
+      answer: { ...toVerdictAnswer(verdict, answer ?? checks), details },
+    };
   }
+  const notes = lines.map(([, text]) => text);
   const details = [
-    unchecked,
     verdict === "holds" &&
       study.outcome.tone === "bad" &&
       "The checks allow this outcome: it is predicted, or no guarantee rules it out.",
@@ -70,15 +74,13 @@ ${hasGrid && markup`<script>${trusted(sweepScript.text)}</script>`}`,
   ).markup;
 }
 
-const renderEvidenceSection = ({ evidence, study }: SweepView): Markup | undefined =>
+const renderEvidenceSection = ({ evidence }: SweepView): Markup | undefined =>
   evidence &&
   renderDisclosure(
     "evidence",
     "What was tested",
     "Which faults and checks ran?",
     renderEvidenceList(describeSearchEvidence(evidence)),
-    // The terminal prints the evidence of a search, but not that of a study.
-    { isOpen: !study },
   );
 
 function renderGridSection(view: SweepView): Markup {
@@ -151,17 +153,13 @@ const maxFailureKinds = 40;
  * Lists each kind of failure, and then the `idle` checks, which should have failed in a control run
  * but never did.
  */
-function renderFailureSection({
-  failures,
-  idle,
-  scenarios,
-  isAlone,
-}: SweepView): Markup | undefined {
+function renderFailureSection(view: SweepView): Markup | undefined {
+  const { failures, idle, scenarios, isAlone } = view;
   if (failures.length + idle.length === 0) return undefined;
   const isSingleScenario = scenarios.length === 1;
   const omittedCount = failures.length - maxFailureKinds;
   return markup`<section id="failures"><h2>Failures by kind</h2><p class="lede">Failures of the same check in the same case probably have one cause.</p>
-${failures.slice(0, maxFailureKinds).map((failure, index) => renderFailure(failure, index, scenarios))}${omittedCount > 0 && markup`<p class="note">${countOf(omittedCount, "more kind")} of failure: see ${isAlone ? "the output of --json" : "results.jsonl"}.</p>`}${idle.map(
+${failures.slice(0, maxFailureKinds).map((failure, index) => renderFailure(failure, index, view))}${omittedCount > 0 && markup`<p class="note">${countOf(omittedCount, "more kind")} of failure: see ${isAlone ? "the output of --json" : "results.jsonl"}.</p>`}${idle.map(
   ({ scenario, ...check }) =>
     markup`<article class="failure unknown"><h3>${renderVerdictBadge("unknown", "did not fail")} ${!isSingleScenario && `${scenario}: `}${formatCheckName(check)}</h3><p>This check passed on every seed of a control run in which it should fail, so it may be unable to detect the problem.</p></article>
 `,
@@ -171,7 +169,8 @@ ${failures.slice(0, maxFailureKinds).map((failure, index) => renderFailure(failu
 
 const resultLabels = { broken: "failed", unknown: "unknown", crash: "crashed" } as const;
 
-function renderFailure(failure: FailureKind, index: number, rows: SweepView["scenarios"]): Markup {
+function renderFailure(failure: FailureKind, index: number, view: SweepView): Markup {
+  const { scenarios: rows, answer } = view;
   const isSingleScenario = rows.length === 1;
   const { result, scenario, runs, smallestSeed, soonest, shrunk } = failure;
   const tone = result === "unknown" ? "unknown" : "broken";
@@ -190,7 +189,7 @@ function renderFailure(failure: FailureKind, index: number, rows: SweepView["sce
   };
   const id = `replay-${index + 1}`;
   return markup`<article class="failure ${tone}"><h3>${renderVerdictBadge(tone, resultLabels[result])} ${!isSingleScenario && `${scenario}: `}${formatCheckName(failure)}</h3>
-<p>Occurred in ${countOf(runs, "run")} (lowest seed: ${link(smallestSeed)}). The earliest failure was on seed ${link(soonest.seed)}${result !== "crash" && !soonest.isMetric && `, at ${instantText(soonest.at)}`}: ${soonest.reason}</p>
+<p>Occurred in ${countOf(runs, "run")} (lowest seed: ${link(smallestSeed)}). The earliest failure was on seed ${link(soonest.seed)}${result !== "crash" && !soonest.isMetric && `, at ${instantText(soonest.at)}`}${index === 0 && answer ? "." : `: ${soonest.reason}`}</p>
 <p class="replay"><code id="${id}">${soonest.replay}</code><button type="button" data-copy="${id}" hidden>Copy</button></p>${shrunk && renderShrunkRun(shrunk)}</article>
 `;
 }

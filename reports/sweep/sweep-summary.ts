@@ -1,60 +1,39 @@
+import { capitalize } from "../../properties/outcome/findings.ts";
+import { describeUnchecked } from "../../properties/outcome/unchecked-expectations.ts";
 import { quoteCheckLabel } from "../../properties/results/lead.ts";
 import { countOf, countText } from "../../sim/parts/text/number-text.ts";
 import type { FailureKind, SeedResult, SweepView, SweptScenario } from "./sweep-view.ts";
 
-/** Summarizes in one sentence which checks failed, and on how many seeds. */
+/** Says which checks failed on how many seeds, or else gives the text of the verdict. */
 export function summarizeSweep(view: SweepView): string {
-  const { scenarios, runs, idle } = view;
-  if (runs === 0) return "No seeds were run.";
-  const noun = view.variedScenarios ? "variant" : "scenario";
-  const [firstScenario] = scenarios;
-  const crashed = countSweepRuns(view, "crash");
-  const crashNote = crashed === 0 ? "" : ` Quorate itself crashed in ${countOf(crashed, "run")}.`;
+  const { scenarios, sentence } = view;
   const broken = scenarios.filter((each) => hasResult(each, "broken"));
-  if (broken.length > 0) {
-    return (
-      (scenarios.length === 1
-        ? describeFailedChecks(view, firstScenario!)
-        : describeFailedScenarios(scenarios, broken, noun)) + crashNote
-    );
-  }
-  if (crashNote !== "") return crashNote.trim();
-  if (view.isInterrupted)
-    return `Some runs are missing. No check failed in ${countOf(runs, "run")}.`;
-  const scope =
-    scenarios.length === 1
-      ? `on ${runs === 1 ? "the only seed" : `all ${countText(runs)} seeds`}`
-      : `in all ${countText(runs)} runs of ${countOf(scenarios.length, noun)}`;
-  const unknown = countSweepRuns(view, "unknown");
-  if (unknown > 0) {
-    return `No check failed, but a check had an unknown result in ${countText(unknown)} of ${countOf(runs, "run")}.`;
-  }
-  // `idle` lists the checks that should have failed in a control run but passed on every seed.
-  if (idle.length > 0) {
-    return `All checks passed ${scope}, but ${quoteCheckLabel(idle[0]!.property, idle[0]!.label)} was expected to fail in a control run and never did.`;
-  }
-  return view.emptyReason === undefined
-    ? `All checks ${view.evidence?.unchecked?.length ? "that ran " : ""}passed ${scope}.`
-    : `Too little was tested: ${view.emptyReason}`;
+  // Merged results that lack a shard are also marked as interrupted.
+  if (broken.length === 0)
+    return view.isInterrupted && view.failures.length === 0
+      ? `Some runs are missing. No check failed in ${countOf(view.runs, "run")}.${describeUnchecked(view.evidence?.unchecked)}`
+      : capitalize(sentence);
+  const crashed = countSweepRuns(view, "crash");
+  return (
+    (scenarios.length === 1
+      ? describeFailedChecks(view, scenarios[0]!)
+      : describeFailedScenarios(scenarios, broken, view.variedScenarios ? "variant" : "scenario")) +
+    (crashed === 0 ? "" : ` ${countOf(crashed, "run")} threw an exception.`) +
+    describeUnchecked(view.evidence?.unchecked)
+  );
 }
 
 /** States the confidence bound on the failure rate, and how many planned runs were skipped. */
-export function describeSweepConfidence({
-  runs,
-  planned,
-  share,
-  seeds,
-  variedScenarios,
-}: SweepView): string {
+export function describeSweepConfidence(view: SweepView): string {
+  const { runs, planned, share, seeds, variedScenarios } = view;
   const remaining = planned - runs;
   const estimate =
     share === undefined
       ? "These runs are too few to estimate how many"
       : `With 95% confidence, ${share} of all`;
   // A study reports the failures of each variant instead.
-  const bound =
-    variedScenarios || seeds.first === seeds.last ? "" : `${estimate} seeds fail a check.`;
-  return `${bound}${remaining > 0 ? ` ${countText(remaining)} of ${countText(planned)} planned runs were not completed.` : ""}`;
+  const hasRate = !variedScenarios && !view.stoppedAtFailure && seeds.first !== seeds.last;
+  return `${hasRate ? `${estimate} seeds fail a check.` : ""}${remaining > 0 ? ` ${countText(remaining)} of ${countText(planned)} planned runs were not completed.` : ""}`;
 }
 
 const hasResult = ({ runs }: SweptScenario, targetResult: SeedResult): boolean =>

@@ -3,6 +3,7 @@
 import type { SearchEvidence } from "../../properties/outcome/evidence.ts";
 import type { Verdict } from "../../properties/results/verdict.ts";
 import type { StudyView } from "../study/study-page.ts";
+import type { LabeledLine } from "../summary/layout.ts";
 
 export type SeedResult = Verdict | "crash";
 
@@ -14,6 +15,11 @@ export interface SweepView {
   readonly question?: string | undefined;
   readonly seeds: { readonly first: number; readonly last: number };
   readonly verdict: Verdict;
+  /** The text of the verdict. */
+  readonly sentence: string;
+  /** States the first of `failures`, if a search without metrics did not pass. */
+  readonly answer?: string;
+  readonly stoppedAtFailure?: true;
   /** A signal ended the search early. */
   readonly isInterrupted?: true;
   /** The page is written without the sweep's other files. */
@@ -32,10 +38,8 @@ export interface SweepView {
   /** Missing if the results have no metrics. */
   readonly study?: StudyView;
   readonly evidence?: SearchEvidence;
-  /** What a passing verdict does not cover. */
-  readonly notes?: readonly string[];
-  /** Why the verdict is unknown although no check failed or was unknown. */
-  readonly emptyReason?: string | undefined;
+  /** What was searched, and what a passing verdict does not cover. */
+  readonly lines?: readonly LabeledLine[];
   /** Missing if coverage was not measured. */
   readonly coverage?: CoverageView;
 }

@@ -17,7 +17,7 @@ const fuzzStore = ["fuzz", "./store.mjs", "--jobs", "1"];
 
 test("a correct protocol passes, and the output states the evidence [slow]", async (t) => {
   const { type, directory } = project(t, starter);
-  const { code, out } = await type(...fuzzStore, "--seeds", "1..12", "--out", "out");
+  const { code, out } = await type(...fuzzStore, "--seeds", "1..12", "--out", "out", "--verbose");
   t.is(code, 0, out);
   t.regex(out, /faults +\d+ injected, in 12 of 12 runs/);
   t.regex(out, /checked +acknowledged-writes-survive, linearizable/);
@@ -51,7 +51,7 @@ for (const [name, code] of [
       const { code, out } = await type(...fuzzStore, "--seeds", seeds, "--no-shrink");
       codes.add(code);
       // Only the runs that keep writing after the recovery time can show that writes are stuck.
-      t.regex(out, code === 1 ? /no write succeeded/ : /no write was acknowledged/);
+      t.regex(out, code === 1 ? /no\s+write\s+succeeded/ : /no write was acknowledged/);
     }
     t.true(codes.size === 2 && codes.has(1) && codes.has(2));
   });
@@ -69,7 +69,7 @@ test("an exception in the protocol is reported as the user's error, with its lin
 
 test("a file may export just the protocol [slow]", async (t) => {
   const { type } = project(t, starter.slice(0, starter.indexOf("export default")));
-  const { code, out } = await type(...fuzzStore, "--seeds", "1..2");
+  const { code, out } = await type(...fuzzStore, "--seeds", "1..2", "--verbose");
   t.is(code, 0);
   t.regex(out, /linearizable/);
 });

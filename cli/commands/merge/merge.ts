@@ -10,6 +10,7 @@ import { replaceOutputFile, writeNote } from "../../run-store/existing-files.ts"
 import { recordFile } from "../../run-store/output-folder.ts";
 import { displayPath } from "../../run-store/store.ts";
 import type { Io } from "../../terminal/io.ts";
+import type { TextLayout } from "../../terminal/layout.ts";
 import { printableJson } from "../../terminal/printable.ts";
 import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
 import {
@@ -20,18 +21,19 @@ import {
 } from "../command.ts";
 import { mergeResults, type NamedResults } from "../sweep/merge-results.ts";
 import { formatResults, readVerbatimResults, type SweepResults } from "../sweep/results-file.ts";
+import { createSearchAnswer, isSearchPlan, renderReplays } from "../sweep/search-text.ts";
 import { type Summary, summarizeSweep, sweepExitCode } from "../sweep/summary.ts";
 import { toOwner } from "../sweep/sweep-folder.ts";
 import { collectStudy, createSweepLayout } from "../sweep/sweep-study.ts";
 import {
-  renderFailureGroups,
-  renderScenarioTable,
+  describeFindings,
   renderSweepResults,
   renderSweepVerdict,
 } from "../sweep/terminal-output.ts";
 
 interface Flags extends OutputFlags {
   readonly out?: string;
+  readonly verbose?: true;
 }
 
 /** `quorate merge`: combines the results of a sweep's shards. */
@@ -42,6 +44,7 @@ export const mergeCommand: CommandFactory = (io, done) =>
     .option("--out <file>", "write the merged results to this file, as an unsharded sweep would")
     .option("--json", "print only one JSON document on standard output")
     .option("--quiet", "print only the verdict")
+    .option("--verbose", "show every metric, check and kind of failure")
     .option("--no-color", "disable colors, like the NO_COLOR environment variable")
     .addHelpText(
       "after",
@@ -83,15 +86,25 @@ export const mergeCommand: CommandFactory = (io, done) =>
       const summary = noteMissingRuns(summarizeSweep(plan, merged.lines, study), shards);
       const paint = createPaint(io.out, io, flags.color);
       if (flags.json) io.out.write(`${printableJson(summary, 2)}\n`);
+      const results = { plan: merged.head, lines, summary, study };
       if (!flags.json && !flags.quiet) {
-        const width = getOutputWidth(io.out);
-        const layout = createSweepLayout(merged.head, study, summary.matrix, { paint, width });
-        const tables = summary.matrix
-          ? []
-          : [renderScenarioTable(summary, paint, width), renderFailureGroups(summary, paint)];
-        io.out.write(renderSweepResults([layout, { tables }], paint, width));
+        const { verbose } = flags;
+        const options = { paint, width: getOutputWidth(io.out), verbose };
+        const layout = createSweepLayout(merged.head, study, summary.matrix, options);
+        const render = (...parts: TextLayout[]) => renderSweepResults(parts, paint, options.width);
+        const isSearch = isSearchPlan(plan);
+        if (isSearch) io.out.write(render(createSearchAnswer(results, layout.answer, verbose)));
+        io.out.write(
+          render(
+            isSearch ? { ...layout, answer: undefined } : layout,
+            summary.matrix ? {} : describeFindings(results, options),
+            {
+              closing: renderReplays(io, summary, [], verbose),
+            },
+          ),
+        );
       }
-      if (!flags.json) io.out.write(renderSweepVerdict(summary, paint, study, flags.quiet));
+      if (!flags.json) io.out.write(renderSweepVerdict(results, paint, flags.quiet));
       done(sweepExitCode(summary));
     });
 

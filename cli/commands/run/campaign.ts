@@ -17,9 +17,10 @@ import {
   table,
 } from "../../terminal/terminal.ts";
 import { runSweep } from "../sweep/run-sweep.ts";
+import { renderReplays } from "../sweep/search-text.ts";
 import type { SweepFormatter, SweepReport } from "../sweep/sweep-output.ts";
 import { addVariants, type SweepRequest } from "../sweep/sweep-request.ts";
-import { listCheckNotes, renderFailureRate } from "../sweep/terminal-output.ts";
+import { describeFindings, listCheckNotes, renderFailureRate } from "../sweep/terminal-output.ts";
 import { summarizeCampaign } from "./campaign-summary.ts";
 import { listInputs, renderQuestion, renderRunHeader } from "./header.ts";
 import { canCopyWorkload, type RunRequest, warnAboutUnusedJobs } from "./run-request.ts";
@@ -66,20 +67,21 @@ function createCampaignFormatter(io: Io, request: RunRequest): SweepFormatter {
   return {
     renderHeader: () => (verbose ? renderRunHeader : renderQuestion)(request, paint, width),
     describeFindings(report) {
-      const { study, summary } = report;
-      const inputs = verbose ? [] : [listInputs(request)];
-      if (study !== undefined && !verbose)
-        return { tables: inputs, lines: listCheckNotes(summary, report.lines) };
+      if (!verbose) {
+        const evidence = report.study
+          ? { lines: listCheckNotes(report) }
+          : describeFindings(report, { paint, width });
+        return { ...evidence, tables: [listInputs(request)] };
+      }
       const { rows, evidence } = summarizeCampaign(report);
       return {
         tables: [
           renderCheckTable(rows, paint, width),
           renderFields(describeSearchEvidence(evidence, false), width),
-          ...inputs,
         ],
       };
     },
-    renderEnding: (report) => renderSummary(request, report, paint),
+    renderEnding: (report) => renderSummary(io, request, report, paint),
     toJson: summarizeCampaign,
   };
 }
@@ -113,7 +115,7 @@ function formatVerdict(row: TallyRow): string {
   return row.expected === "broken" ? "as predicted" : verdict;
 }
 
-function renderSummary({ flags }: RunRequest, report: SweepReport, paint: Paint): string {
+function renderSummary(io: Io, { flags }: RunRequest, report: SweepReport, paint: Paint): string {
   const { verdict, sentence, failing } = summarizeCampaign(report);
   const outcome = report.study ? renderStudyOutcome(report.study, paint, flags.quiet) : "";
   const verdictLine = outcome + renderVerdict(verdict, sentence, paint);
@@ -122,5 +124,9 @@ function renderSummary({ flags }: RunRequest, report: SweepReport, paint: Paint)
     return first === undefined ? verdictLine : `replay: ${printable(first.replay)}\n${verdictLine}`;
   const firstFailure =
     first && `first failure: ${printable(first.sentence)}\nreplay: ${printable(first.replay)}\n`;
-  return `${renderFailureRate(report.summary)}${verdictLine}${firstFailure ?? ""}`;
+  // A search has opened with its failures. Scripts expect the command of a run, not a shrunk file.
+  const failures = report.study
+    ? firstFailure
+    : renderReplays(io, report.summary, [], flags.verbose);
+  return `${renderFailureRate(report)}${verdictLine}${failures ?? ""}`;
 }

@@ -113,7 +113,7 @@ for (const [line, picture, count, file] of pages)
     `the page of ${line} opens with its answer and picture [needs chromium]${file ? " [golden topics]" : ""}`,
     async (t) => {
       const { out, html } = await run(t, line);
-      t.deepEqual([...listOmissions(out.replace(/^quorate \d.*/, ""), html)], []);
+      t.deepEqual([...listOmissions(out, html)], []);
       const { page, errors } = await openPage(t, await openBrowser(t), html, { viewport: screen });
       t.is(await page.locator(".result").count(), 1);
       const tops = await page

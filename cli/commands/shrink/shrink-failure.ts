@@ -61,11 +61,13 @@ export function shrinkFailure(
   };
 }
 
-export function formatShrunkScenario(file: ScenarioFile): string {
+export function formatShrunkScenario(file: ScenarioFile, hasReason = true): string {
   const { timeline = [], breaks, shrunkFrom } = file;
   const lines = [
     ...describeScript(toScript(file), shrunkFrom, timeline),
-    `  ${quoteCheckLabel(breaks.property, breaks.label)} fails: ${breaks.reason}`,
+    ...(hasReason
+      ? [`  ${quoteCheckLabel(breaks.property, breaks.label)} fails: ${breaks.reason}`]
+      : []),
     ...(file.failsWithoutBug ? ["The check also fails without the injected bug."] : []),
     ...(file.isUnfinished
       ? ["Shrinking was interrupted or reached its event limit, so a smaller run may exist."]

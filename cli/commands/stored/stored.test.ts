@@ -32,7 +32,7 @@ test("runs and sweeps of all versions are listed, and later results are added [s
   t.deepEqual(links[2], ["goes-wrong/20261223T090500.000Z/report.html", "goes-wrong"]);
   t.regex(list(), /2026-12-23 09:05:00/);
   const drawn = readFileSync(join(directory, "store/sweeps/shard/sweep.html"), "utf8");
-  t.regex(drawn, /All checks passed in all 2 runs of 2 scenarios\. ?.*2 of 4 planned runs/s);
+  t.regex(drawn, /No check failed in any of 2 runs\. ?.*2 of 4 planned runs/s);
 
   await type("run", "all-well", "--seed", "8", "--quiet");
   t.regex(list(), /3 runs and 2 sweeps/);
@@ -66,7 +66,7 @@ test("a sweep's folder gets its page regenerated", async (t) => {
   await type(...sweep, "--out", "mine");
   const page = () => readFileSync(join(directory, "mine/sweep.html"), "utf8");
   const before = page();
-  const edited = before.replace("All checks passed", "Once upon a time");
+  const edited = before.replace("No check failed", "Once upon a time");
   writeFileSync(join(directory, "mine/sweep.html"), edited);
   t.is((await type("stored", "mine")).code, 0);
   t.is(readFileSync(join(directory, "mine/sweep.html.1.bak"), "utf8"), edited);

@@ -5,6 +5,7 @@ import type { Variant } from "../../../properties/results/study-result.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { applyVariant } from "../../options/vary.ts";
 import { formatSearchCommand, replayCommand } from "../../run-store/replay-command.ts";
+import type { ScenarioFile } from "../shrink/scenario-file.ts";
 import { formatCellReplay } from "./matrix-output.ts";
 import type { SweepPlan, SweepUnit } from "./plan.ts";
 import { compare, sortInPlanOrder } from "./results-file.ts";
@@ -39,6 +40,12 @@ interface FailureExample {
   readonly replay: string;
   /** The faults that guided search chose for this run. */
   readonly faults?: readonly FaultSpec[];
+}
+
+export interface ShrunkGroup {
+  readonly group: FailureGroup;
+  readonly path: string;
+  readonly file: ScenarioFile;
 }
 
 const maxSeeds = 10;

@@ -103,13 +103,15 @@ export async function runMatrix(
         getOutputWidth(io.out),
       ),
     describeFindings: () => ({}),
-    renderEnding(report) {
+    renderEnding(report, shrunk) {
       const worst = report.summary.matrix?.cells[0];
       const replay =
         worst &&
         report.folder &&
         formatCellReplay(worst, options, displayPath(io, report.folder.path));
-      return formatter.renderEnding(report) + (replay ? `replay: ${printable(replay)}\n` : "");
+      return (
+        formatter.renderEnding(report, shrunk) + (replay ? `replay: ${printable(replay)}\n` : "")
+      );
     },
   });
   return sweepExitCode(summary);

@@ -47,10 +47,15 @@ export function mergeResults(shards: readonly NamedResults[]): SweepResults {
       else requireSameResult(before, { line, from: name });
     }
   }
-  const { shard: _, interrupted: __, ...plan } = first.head;
+  const { shard: _, interrupted: __, stoppedAtFailure: ___, ...plan } = first.head;
   // The mark keeps the page and the list of stored results from showing a pass.
   const isUnfinished = known.size < countPlannedRuns(plan);
-  const head: ResultsHeader = { ...plan, ...(isUnfinished && { interrupted: true }) };
+  const hasStopped = isUnfinished && shards.some(({ head }) => head.stoppedAtFailure);
+  const head: ResultsHeader = {
+    ...plan,
+    ...(isUnfinished && { interrupted: true }),
+    ...(hasStopped && { stoppedAtFailure: true }),
+  };
   const lines = [...known.values()].map(({ line }) => line);
   return { head, lines: sortByScenarioAndSeed(keepNewFeatures(sortInPlanOrder(lines))) };
 }

@@ -51,6 +51,8 @@ export interface SweepPlan {
   readonly compared?: string;
   /** Set in stored results if a signal ended the search early. */
   readonly interrupted?: true;
+  /** Set in stored results if the search stopped at its first failure. */
+  readonly stoppedAtFailure?: true;
   /** Set when results with other defaults are read, and never stored. */
   readonly rerun?: RerunOptions;
 }

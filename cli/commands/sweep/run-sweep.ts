@@ -5,6 +5,7 @@ import { watchInterruption } from "../../process/interruption.ts";
 import { UsageError } from "../../process/usage-error.ts";
 import { choosePage, writePage } from "../../run-store/single-page.ts";
 import type { Io } from "../../terminal/io.ts";
+import type { TextLayout } from "../../terminal/layout.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
 import { updateStoreIndex } from "../stored/store-index.ts";
@@ -13,6 +14,7 @@ import { countPlannedRuns, type SweepPlan } from "./plan.ts";
 import { openRedisWorkers } from "./redis/redis-workers.ts";
 import { createResultsHeader } from "./results-file.ts";
 import { type SweepListener, scheduleRuns } from "./scheduler.ts";
+import { createSearchAnswer, isSearchPlan } from "./search-text.ts";
 import { shrinkGroups } from "./shrink-groups.ts";
 import { type Summary, summarizeSweep } from "./summary.ts";
 import {
@@ -27,6 +29,7 @@ import {
   hasBriefOutput,
   renderResultPaths,
   renderShrunkFailures,
+  renderTimelines,
   type SweepFormatter,
 } from "./sweep-output.ts";
 import { renderSinglePage } from "./sweep-page.ts";
@@ -37,8 +40,8 @@ import { createNewFailureRenderer, renderSweepResults } from "./terminal-output.
 
 /**
  * Performs the remaining runs of the plan, stores the results and prints the summary. An open-ended
- * sweep runs until its time budget is used up rather than to a given seed. Failures are printed
- * when they are found. SIGINT or SIGTERM ends the search or the shrinking, and the results so far
+ * sweep runs until its time budget is used up rather than to a given seed. A long sweep also
+ * logs failures when it finds them. SIGINT or SIGTERM ends the search or the shrinking, and the results so far
  * are stored and printed.
  */
 export async function runSweep(
@@ -110,6 +113,7 @@ async function sweepInto(
     ...request.plan,
     seeds: { ...seeds, last: lastSeed },
     ...(isInterrupted && { interrupted: true }),
+    ...(outcome.stoppedAtFailure && { stoppedAtFailure: true }),
   };
   const { lines } = outcome;
   const study = collectStudy(plan, lines);
@@ -127,15 +131,21 @@ async function sweepInto(
   const page = choosePage(io, flags);
   if (page !== undefined) writePage(io, page, renderSinglePage(io.directory, results, study));
   const report = { plan, lines, summary, study, folder: stored, page };
-  if (printsDetails) {
-    const [paint, width] = [createPaint(io.out, io, flags.color), getOutputWidth(io.out)];
-    const parts = [
-      createSweepLayout(plan, study, summary.matrix, { ...flags, metrics, paint, width }),
-      formatter.describeFindings(report),
-      { closing: renderResultPaths(io, request, report, timing) },
-    ];
+  const [paint, width] = [createPaint(io.out, io, flags.color), getOutputWidth(io.out)];
+  const print = (...parts: TextLayout[]) =>
     io.out.write(renderSweepResults(parts, paint, width, endsWithQuestion));
-  }
+  const [{ answer, ...tables } = {}, ...findings]: TextLayout[] = printsDetails
+    ? [
+        createSweepLayout(plan, study, summary.matrix, { ...flags, metrics, paint, width }),
+        formatter.describeFindings(report),
+        { closing: renderResultPaths(io, request, report, timing) },
+      ]
+    : [];
+  // `run --seeds` is a study if its runs have metrics.
+  const isSearch = isSearchPlan(plan) && !(request.inputs?.isCampaign && study);
+  // Shrinking can take long, so the answer does not wait for it.
+  if (printsDetails && isSearch) print(createSearchAnswer(report, answer, flags.verbose));
+  else if (printsDetails) print({ answer }, tables, ...findings);
   if (
     isOpenEnded &&
     lastSeed === seeds.last &&
@@ -163,44 +173,42 @@ async function sweepInto(
     else folder.journal.close();
   }
 
-  if (printsDetails) io.out.write(renderShrunkFailures(io, request, shrunk));
+  if (printsDetails && isSearch)
+    print({ tables: renderTimelines(shrunk, report, flags.verbose) }, tables, ...findings);
+  else if (printsDetails) io.out.write(renderShrunkFailures(io, request, shrunk));
   io.out.write(
     flags.json
       ? `${printableJson(formatter.toJson(report, shrunk), 2)}\n`
-      : formatter.renderEnding(report),
+      : formatter.renderEnding(report, shrunk),
   );
   return summary;
 }
 
-/** A shorter study is not worth interrupting, so it shows a failure only in its results. */
-const studyFailureDelayMs = 5_000;
+/** A shorter sweep is not worth interrupting, so it shows a failure only in its results. */
+const failureLogDelayMs = 5_000;
 
-/**
- * With `--json`, standard output holds only the document, and in a study it opens with the answer.
- * Their failures therefore go to standard error.
- */
+/** Standard output opens with the answer or holds only JSON, so the log goes to standard error. */
 function createFailureLog(io: Io, request: SweepRequest): Omit<SweepListener, "interruption"> {
   const { plan, flags } = request;
-  // The failure of the only run would be followed at once by the same text in the findings.
-  let isSilent =
-    flags.quiet === true ||
-    plan.matrix !== undefined ||
-    (!flags.json && countPlannedRuns(plan) === 1);
+  // The answer would at once repeat the failure that ends a search.
+  const endsAtFailure = flags.stopOnFailure || countPlannedRuns(plan) === 1;
+  let isSilent = flags.quiet || plan.matrix !== undefined || (endsAtFailure && !flags.json);
   const isBrief = hasBriefOutput(request) && !flags.json;
-  const screen = flags.json || isBrief ? io.err : io.out;
-  const render = createNewFailureRenderer(createPaint(screen, io, flags.color));
-  const printsFrom = io.now().getTime() + studyFailureDelayMs;
-  let first = "";
+  const render = createNewFailureRenderer(createPaint(io.err, io, flags.color));
+  const printsFrom = flags.json ? 0 : io.now().getTime() + failureLogDelayMs;
+  let pending = "";
   return {
     describeRun(line) {
       if (isSilent) return "";
-      const describe = (broken = line.broken) =>
-        line.verdict === "holds" ? "" : render({ ...line, broken }, formatReproCommand(line, plan));
-      if (!isBrief) return describe();
-      first ||= describe(line.broken.slice(0, 1));
-      isSilent = first !== "" && io.now().getTime() >= printsFrom;
-      return isSilent ? first : "";
+      if (line.verdict !== "holds" && !(isBrief && pending)) {
+        const broken = isBrief ? line.broken.slice(0, 1) : line.broken;
+        pending += render({ ...line, broken }, formatReproCommand(line, plan));
+      }
+      if (pending === "" || io.now().getTime() < printsFrom) return "";
+      const text = pending;
+      [pending, isSilent] = ["", isBrief];
+      return text;
     },
-    print: (text) => screen.write(text),
+    print: (text) => io.err.write(text),
   };
 }

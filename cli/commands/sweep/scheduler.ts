@@ -19,6 +19,8 @@ export interface SweepOutcome {
   readonly newRunCount: number;
   /** True if no planned run remains. */
   readonly isComplete: boolean;
+  /** True if the sweep was to stop at its first failure, and found one. */
+  readonly stoppedAtFailure: boolean;
 }
 
 export interface SweepListener {
@@ -115,7 +117,8 @@ export async function scheduleRuns(
     if (line !== undefined) lines.push(line);
   }
   if (otherVersion) io.err.write(formatChangedVerdicts(otherVersion, lines));
-  return { newRunCount, lines, isComplete: lines.length === needed };
+  const stoppedAtFailure = onFailure && lines.some(isFailedRun);
+  return { newRunCount, lines, isComplete: lines.length === needed, stoppedAtFailure };
 }
 
 function formatChangedVerdicts(

@@ -17,7 +17,8 @@ export const withSearchFlags = (command: Command): Command =>
     .option("--stop-on-failure", "stop after the first seed that fails a check")
     .option("--out <dir>", "the folder for the results; default: a folder in store/sweeps")
     .option("--json", "print only one JSON document on standard output")
-    .option("--quiet", "print only the verdict");
+    .option("--quiet", "print only the verdict")
+    .option("--verbose", "show every metric, check and kind of failure");
 
 export const withAdvancedSearchFlags = (command: Command): Command =>
   command

@@ -3,20 +3,11 @@ import { untilInterrupted } from "../../process/interruption.ts";
 import { canReplace } from "../../run-store/existing-files.ts";
 import { writeOutput } from "../../run-store/output-folder.ts";
 import type { Io } from "../../terminal/io.ts";
-import {
-  formatScenarioFile,
-  type ScenarioFile,
-  scenarioFileName,
-} from "../shrink/scenario-file.ts";
-import type { FailureGroup } from "./failure-groups.ts";
+import { formatScenarioFile, scenarioFileName } from "../shrink/scenario-file.ts";
+import type { FailureGroup, ShrunkGroup } from "./failure-groups.ts";
 import { toOwner } from "./sweep-folder.ts";
 import type { SweepRequest } from "./sweep-request.ts";
 import type { SweepWorkers } from "./sweep-workers.ts";
-
-export interface ShrunkGroup {
-  readonly path: string;
-  readonly file: ScenarioFile;
-}
 
 /** At most this many kinds of failure are shrunk. */
 const maxGroups = 5;
@@ -48,7 +39,7 @@ export async function shrinkGroups(
     if (file === undefined) continue;
     const name = chooseName(io, folder, scenarioFileName(file));
     writeOutput(io, toOwner(folder, plan), [{ name, contents: [formatScenarioFile(file)] }]);
-    shrunk.push({ path: join(folder, name), file });
+    shrunk.push({ group, path: join(folder, name), file });
   }
   io.showProgress?.();
   return shrunk;

@@ -135,13 +135,17 @@ for (const [signal, jobs] of [
   ["SIGTERM", 1],
   ["SIGINT", 2],
 ] as const) {
-  test(`a failure reaches a pipe at once, and ${signal} prints the summary with --jobs ${jobs} [slow]`, async (t) => {
-    const { status, out, directory } = await signalOn(t, {
-      code: "",
-      line: `fuzz dynamodb --bug ack-before-quorum --keep-going --time 10min --out out --jobs ${jobs}`,
-      cue: /found on seed .*\n {2}replay: npx quorate run fuzz:dynamodb --seed \d+/,
-      signal,
-    });
+  test(`a failure reaches a pipe during the search, and ${signal} prints the summary with --jobs ${jobs} [slow]`, async (t) => {
+    const { status, out, directory } = await signalOn(
+      t,
+      {
+        code: "",
+        line: `fuzz dynamodb --bug ack-before-quorum --keep-going --time 10min --out out --jobs ${jobs}`,
+        cue: /found on seed .*\n {2}replay: npx quorate run fuzz:dynamodb --seed \d+/,
+        signal,
+      },
+      "stderr",
+    );
     t.is(status, 1);
     t.regex(
       out,
@@ -169,7 +173,7 @@ test("a signal ends the shrinking and keeps the failure [slow]", async (t) => {
   const { status, out } = await signalOn(t, {
     code: forgetful,
     line: "fuzz ./store.mjs --jobs 1",
-    cue: /sweep\.html/,
+    cue: /✖ Seed \d+/,
     signal: "SIGINT",
   });
   t.is(status, 1);

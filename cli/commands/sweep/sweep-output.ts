@@ -2,36 +2,31 @@
 
 import { join } from "node:path";
 import type { Study } from "../../../properties/results/study-result.ts";
+import { formatSeedRange } from "../../../properties/study/study-wording.ts";
 import type { Field } from "../../../reports/summary/layout.ts";
 import { countOf, countText, plainText } from "../../../sim/parts/text/number-text.ts";
-import { formatVersion, readVersion } from "../../process/version.ts";
 import { formatStoredReplay } from "../../run-store/replay-command.ts";
 import { displayPath } from "../../run-store/store.ts";
 import type { Io } from "../../terminal/io.ts";
-import type { TextLayout } from "../../terminal/layout.ts";
+import { renderLayout, type TextLayout } from "../../terminal/layout.ts";
 import { printable } from "../../terminal/printable.ts";
-import { createPaint, getOutputWidth, type Paint, renderFields } from "../../terminal/terminal.ts";
+import { createPaint, getOutputWidth, renderFields } from "../../terminal/terminal.ts";
 import { formatShrunkScenario } from "../shrink/shrink-failure.ts";
 import type { Coverage } from "./coverage.ts";
-import { countPlannedRuns, type SweepPlan } from "./plan.ts";
+import type { ShrunkGroup } from "./failure-groups.ts";
 import { formatRedisAddress } from "./redis/address.ts";
-import type { SeedLine } from "./seed-line.ts";
-import type { ShrunkGroup } from "./shrink-groups.ts";
-import type { Summary } from "./summary.ts";
+import {
+  formatFailureHeading,
+  isSearchPlan,
+  listFailedChecks,
+  renderReplays,
+  type SearchResults,
+} from "./search-text.ts";
 import type { SweepFolder, Timing } from "./sweep-folder.ts";
 import type { SweepRequest } from "./sweep-request.ts";
-import {
-  listCheckNotes,
-  renderFailureGroups,
-  renderScenarioTable,
-  renderSweepVerdict,
-} from "./terminal-output.ts";
+import { describeFindings, renderSweepVerdict } from "./terminal-output.ts";
 
-export interface SweepReport {
-  readonly plan: SweepPlan;
-  /** In plan order. */
-  readonly lines: readonly SeedLine[];
-  readonly summary: Summary;
+export interface SweepReport extends SearchResults {
   readonly study: Study | undefined;
   readonly folder: SweepFolder | undefined;
   /** The path of the page that `--report` wrote instead of a folder. */
@@ -42,7 +37,7 @@ export interface SweepReport {
 export interface SweepFormatter {
   renderHeader(): string;
   describeFindings(report: SweepReport): TextLayout;
-  renderEnding(report: SweepReport): string;
+  renderEnding(report: SweepReport, shrunk: readonly ShrunkGroup[]): string;
   toJson(report: SweepReport, shrunk: readonly ShrunkGroup[]): object;
 }
 
@@ -50,22 +45,22 @@ export function createSweepFormatter(io: Io, request: SweepRequest): SweepFormat
   const { flags } = request;
   const paint = createPaint(io.out, io, flags.color);
   const width = getOutputWidth(io.out);
-  const isBrief = hasBriefOutput(request);
+  const { verbose } = flags;
   return {
-    renderHeader: () => renderHeader(io, request, paint),
-    describeFindings({ summary, lines }) {
-      const omitsTally =
-        isBrief || (!flags.verbose && request.requested.some(({ generate }) => !generate));
+    renderHeader: () => renderLayout(describeHeader(request), paint, width),
+    describeFindings(report) {
+      const { coverage, runs } = report.summary;
+      const { tables = [], ...findings } = describeFindings(report, { paint, width, verbose });
       return {
-        tables: [
-          omitsTally ? "" : renderScenarioTable(summary, paint, width),
-          renderFailureGroups(summary, paint, isBrief),
-          summary.coverage ? formatCoverage(summary.coverage, summary.runs, width) : "",
-        ],
-        lines: omitsTally ? listCheckNotes(summary, lines) : [],
+        ...findings,
+        tables: [...tables, coverage ? formatCoverage(coverage, runs, width) : ""],
       };
     },
-    renderEnding: ({ summary, study }) => renderSweepVerdict(summary, paint, study, flags.quiet),
+    renderEnding: (report, shrunk) =>
+      (flags.quiet
+        ? ""
+        : renderReplays(io, report.summary, isSearchPlan(report.plan) ? shrunk : [], verbose)) +
+      renderSweepVerdict(report, paint, flags.quiet),
     toJson: ({ summary, folder }, shrunk) => ({
       ...summary,
       ...(folder && { store: displayPath(io, folder.path) }),
@@ -74,50 +69,46 @@ export function createSweepFormatter(io: Io, request: SweepRequest): SweepFormat
   };
 }
 
-/** The study of one scenario fits on a screen, so it shows only one failure. */
+/** The study of one scenario fits on a screen, so it prints no timeline. */
 export const hasBriefOutput = ({ plan, requested, flags }: SweepRequest): boolean =>
   !flags.verbose && requested.length === 1 && (!requested[0]!.generate || plan.vary !== undefined);
 
-function renderHeader(
-  io: Io,
-  { plan, parallelism, redis, isOpenEnded, flags, requested }: SweepRequest,
-  paint: Paint,
-): string {
-  const { scenarios, seeds, manner: sharedOptions, shard } = plan;
-  const {
-    changes,
-    weather: faultIntensity,
-    schedule,
-    pct: priorityDepth,
-    for: length,
-    mainOnly,
-  } = sharedOptions;
-  const question = requested.length === 1 && !requested[0]!.generate && requested[0]!.question;
-  const lines: readonly Field[] = [
-    ["scenarios", scenarios.join(", ")],
-    ...(question ? [["question", question] as const] : []),
-    [
-      "seeds",
-      isOpenEnded
-        ? `from ${seeds.first}, for ${flags.timeBudget}`
-        : `${[...new Set([seeds.first, seeds.last])].join(" to ")}, ${countOf(countPlannedRuns(plan), "run")}`,
-    ],
-    ...(shard === undefined ? [] : [["shard", `${shard.index} of ${shard.of}`] as const]),
-    ...Object.entries(changes).map(([name, value]) => ["setting", `${name}=${value}`] as const),
-    ...(schedule === undefined ? [] : [["faults", schedule.from] as const]),
-    ...(faultIntensity === undefined
-      ? []
-      : [["random faults", `intensity ${faultIntensity}`] as const]),
-    ...(priorityDepth === undefined ? [] : [["priorities", `depth ${priorityDepth}`] as const]),
-    ...(plan.guided ? [["search", "guided by coverage"] as const] : []),
-    ...(length === undefined ? [] : [["for", length] as const]),
-    ...(mainOnly ? [["cases", "without control runs"] as const] : []),
-    ...(redis ? [["workers", `connected to ${formatRedisAddress(redis)}`] as const] : []),
-    ...(redis || parallelism.isAutomatic ? [] : [["jobs", `${parallelism.jobs}`] as const]),
+const maxNamedScenarios = 3;
+
+function describeHeader({ plan, redis, isOpenEnded, flags, requested }: SweepRequest): TextLayout {
+  const { scenarios, seeds, manner: options, shard } = plan;
+  const parts = [
+    scenarios.length > maxNamedScenarios ? countOf(scenarios.length, "scenario") : scenarios,
+    isOpenEnded ? `seeds from ${seeds.first} for ${flags.timeBudget}` : formatSeedRange(seeds),
+    shard && `shard ${shard.index} of ${shard.of}`,
+    Object.entries(options.changes).map(([name, value]) => `${name}=${value}`),
+    options.schedule && `faults from ${options.schedule.from}`,
+    options.weather !== undefined && `random faults at intensity ${options.weather}`,
+    options.pct && `priority depth ${options.pct}`,
+    plan.guided && "guided by coverage",
+    options.for && `${options.for} each`,
+    options.mainOnly && "without control runs",
+    redis && `workers at ${formatRedisAddress(redis)}`,
   ];
-  return `${paint.bold(formatVersion(readVersion()))}\n${renderFields(lines, getOutputWidth(io.out))}\n`;
+  // Generated runs do not answer the question of the scenario that they come from.
+  const [only] = requested.length === 1 && !requested[0]!.generate ? requested : [];
+  return { title: parts.flat().filter(Boolean).join(", "), question: only?.question };
 }
 
+/** The answer has stated each failure. `verbose` adds the shrunk run's reason if that differs. */
+export const renderTimelines = (
+  shrunk: readonly ShrunkGroup[],
+  results: SearchResults,
+  verbose?: boolean,
+): readonly string[] =>
+  shrunk.map(({ group, file }) => {
+    const isAlone = listFailedChecks(results, verbose).length === 1;
+    const heading = isAlone ? "" : `${printable(formatFailureHeading(group, results))}\n`;
+    const hasReason = verbose === true && file.breaks.reason !== group.shortest.reason;
+    return heading + formatShrunkScenario(file, hasReason);
+  });
+
+/** A study prints its shrunk failures after its results. */
 export function renderShrunkFailures(
   io: Io,
   request: SweepRequest,
@@ -134,10 +125,10 @@ export function renderShrunkFailures(
     .join("");
 }
 
-/** The time that a search took shows how far it got. A study prints it only with `--verbose`. */
+/** The time is printed by default only if it has a budget. */
 export function renderResultPaths(
   io: Io,
-  request: SweepRequest,
+  { flags, budget, plan }: SweepRequest,
   { folder, page, summary, study }: SweepReport,
   { seconds, runs }: Timing,
 ): string {
@@ -148,11 +139,13 @@ export function renderResultPaths(
   const discarded = Math.min(runs, journal.earlierRuns.length + runs - summary.runs);
   const note = discarded > 0 ? ` (${countText(discarded)} discarded when the search stopped)` : "";
   const rate = seconds > 0 ? `, ${plainText(runs / seconds)} per second` : "";
-  const showsTime = !hasBriefOutput(request) || request.budget !== undefined || discarded > 0;
+  const showsTime = flags.verbose || budget !== undefined;
+  // `merge` needs the results of a shard.
+  const showsResults = study || flags.verbose || plan.shard;
   const locate = (name: string) => printable(displayPath(io, join(path, name)));
   return [
     showsTime ? `took     ${seconds.toFixed(1)} s for ${countOf(runs, "run")}${note}${rate}\n` : "",
-    `results  ${locate(study ? "runs.csv" : "results.jsonl")}\n`,
+    showsResults ? `results  ${locate(study ? "runs.csv" : "results.jsonl")}\n` : "",
     `page     ${locate("sweep.html")}\n`,
   ].join("");
 }
@@ -183,5 +176,5 @@ function formatCoverage(coverage: Coverage, runs: number, width: number): string
         ] as const,
     ),
   ];
-  return `\n${renderFields(lines, width)}`;
+  return renderFields(lines, width);
 }

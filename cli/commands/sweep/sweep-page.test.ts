@@ -18,7 +18,7 @@ test("the page leads with overwritten updates, and its commands replay its dots 
   await type(..."sweep a.yaml --seeds 1..2 --baseline --jobs 1 --out out".split(" "));
   const page = readFileSync(join(directory, "out/sweep.html"), "utf8");
   const [header] = /<header.*?<\/header>/s.exec(page)!;
-  t.regex(header, /a\.yaml, seeds.*✖.*Updates overwritten on 2 of 2 seeds.*of 2 variants/s);
+  t.regex(header, /a\.yaml, seeds.*✖.*Updates overwritten on 2 of 2 seeds.*any of 4 runs/s);
   t.false(header.includes("confidence") || page.includes("read back"));
   const { points, metrics }: StudyData = JSON.parse(/id="study-data">([^<]*)/.exec(page)![1]!);
   const { name, label, spreads } = metrics[0]!;

@@ -15,7 +15,6 @@ import type {
   SweptScenario,
 } from "../../../reports/sweep/sweep-view.ts";
 import { formatValues } from "../../../scenarios/engine/overrides/variants.ts";
-import { decideSearch } from "../../../scenarios/engine/search-verdict.ts";
 import { formatScriptOperation } from "../../../scenarios/engine/shrinking/operation-text.ts";
 import { formatStoredReplay, formatSweepCommand } from "../../run-store/replay-command.ts";
 import { listInputPaths } from "../../run-store/stored-inputs.ts";
@@ -31,6 +30,7 @@ import {
 import { createCellFiles } from "./matrix-output.ts";
 import { listPlanVariants } from "./plan.ts";
 import { type SweepResults, sortInPlanOrder } from "./results-file.ts";
+import { formatFailureHeading } from "./search-text.ts";
 import type { SeedLine } from "./seed-line.ts";
 import { summarizeSweep } from "./summary.ts";
 import { createReplayFormatter } from "./sweep-study.ts";
@@ -105,6 +105,7 @@ function renderPage(
     );
   const { verdict, runs, planned, broken, idle: unfailedControls, coverage, evidence } = summary;
   const groupIndexes = new Map(groups.map((each, index) => [groupId(each.scenario, each), index]));
+  const results = { plan: head, lines, summary };
   const view: SweepView = {
     version: `${head.tool} ${head.version}`,
     command: formatWholeSweep(head, (manner) => formatSweepCommand({ ...head, manner })),
@@ -112,7 +113,13 @@ function renderPage(
     seeds: head.seeds,
     ...(embedded && { isAlone: true }),
     verdict,
-    emptyReason: decideSearch(lines).emptyReason,
+    sentence: summary.sentence,
+    ...(groups[0] &&
+      verdict !== "holds" &&
+      !context.study && {
+        answer: `${formatFailureHeading(groups[0], results)} ${groups[0].shortest.reason}`,
+      }),
+    ...(head.stoppedAtFailure && { stoppedAtFailure: true }),
     ...(head.interrupted && { isInterrupted: true }),
     ...(listPlanVariants(head).some(Boolean) && { variedScenarios: head.scenarios }),
     runs,
@@ -141,7 +148,10 @@ function renderPage(
     }),
     failures: groups.map((group) => failureView(group, context)),
     idle: unfailedControls,
-    notes: listCheckNotes(summary, lines).map(([, text]) => text.replace(" (see --verbose)", "")),
+    lines: listCheckNotes(results, !context.study).map(([label, text]) => [
+      label,
+      text.replace(" (see --verbose)", ""),
+    ]),
     ...(evidence && { evidence }),
     ...(coverage && { coverage: { ...coverage, growth: computeCoverageGrowth(lines) } }),
   };

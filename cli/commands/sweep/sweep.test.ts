@@ -17,7 +17,9 @@ test("if all seeds pass, the output gives an upper bound on the failure rate [sl
     "1",
   );
   t.is(code, 0);
-  t.regex(out, /\nall-well +6 +0 +0 +fewer than 50 %\n/);
+  t.deepEqual(out.match(/.*fewer than.*/g), [
+    "with 95 % confidence, fewer than 50 % of all seeds fail a check",
+  ]);
   t.true(out.endsWith("verdict: holds — no check failed in any of 6 runs.\n"));
   const [folder] = readdirSync(join(directory, "store/sweeps"));
   const files = readdirSync(join(directory, "store/sweeps", folder!));
@@ -45,10 +47,11 @@ test("failures are grouped by check and case, with the command for the shortest 
   ];
   const { code, out } = await type(...words);
   t.is(code, 1);
-  t.true(
-    out.includes("✖ broken goes-wrong: always-broken (dynamodb)\n  in 3 runs: seeds 5, 6, 7\n"),
+  t.regex(
+    out,
+    /^all-well, goes-wrong, seeds 5 to 7\n\n✖ Seed 5 of goes-wrong: always-broken fails:\n.*\n {2}In 3 runs: seeds 5, 6, 7\.\n/,
   );
-  t.true(out.includes("\n  replay: npx quorate run goes-wrong --seed 5\n"));
+  t.deepEqual(out.match(/replay: .*/g), ["replay: npx quorate run goes-wrong --seed 5"]);
   t.true(out.endsWith("verdict: broken — a check failed in 3 of 6 runs.\n"));
   t.false(out.includes("\u001b"));
 });
@@ -87,7 +90,11 @@ test("an internal crash is recorded as a result line and has its own exit code [
     "1",
   );
   t.is(code, 255);
-  t.true(out.includes("✖ crash crashes: TypeError: a mistake of ours\n  in 2 runs: seeds 1, 2\n"));
+  t.true(
+    out.includes(
+      "✖ Seed 1 of crashes: the run threw an exception:\n  TypeError: a mistake of ours\n  In 2 runs: seeds 1, 2.\n",
+    ),
+  );
 });
 
 test("a control run must fail on at least one seed, and is reported if it never does [slow]", async (t) => {
@@ -99,9 +106,11 @@ test("a control run must fail on at least one seed, and is reported if it never 
   const one = await type("sweep", "two-cases", "--seeds", `${seed}..${seed}`, "--jobs", "1");
   t.is(one.code, 2);
   t.true(
-    one.out.includes(
-      "two-cases: odd-seed was expected to fail on at least one seed, but never did (dynamodb, slow heartbeat)",
-    ),
+    one.out
+      .replaceAll(/\s+/g, " ")
+      .includes(
+        "two-cases: odd-seed was expected to fail on at least one seed, but never did (dynamodb, slow heartbeat)",
+      ),
   );
   const both = await type("sweep", "two-cases", "--seeds", "1..8", "--jobs", "1");
   t.is(both.code, 0);
@@ -121,7 +130,8 @@ test("a sweep that stops at a failure includes all earlier runs and no later one
     "--no-shrink",
   ];
   await type(...words, "--jobs", "1", "--out", "one");
-  const two = await type(...words, "--jobs", "2", "--out", "two");
+  const two = await type(...words, "--jobs", "2", "--out", "two", "--verbose");
+  t.notRegex(two.out, /95 %|planned runs/);
   t.is(two.code, 1, two.err);
   const results = read(directory, "one/results.jsonl");
   t.is(results.trim().split("\n").length, 3);
@@ -207,7 +217,7 @@ test("a sweep of one seed prints its failure once, and no failure rate", async (
   const line = "sweep all-well --seeds 1..1 --bug ack-before-quorum --no-shrink";
   const { code, out } = await createTestCli(t).type(...line.split(" "), "--jobs", "1");
   t.is(code, 1);
-  t.is(out.match(/^ {2}replay: /gm)?.length, 1);
+  t.is(out.match(/replay: /g)?.length, 1);
   t.notRegex(out, /confidence|found on seed/);
 });
 

@@ -35,7 +35,6 @@ export const sweepCommand: CommandFactory = (io, done) => {
       "inject faults: each, pairs, none, random, random:3 (3x as many) or a file",
     );
   return withAdvancedSearchFlags(withLoadFlags(withSearchFlags(withVaryFlags(sweep))))
-    .option("--verbose", "show every metric, check and kind of failure")
     .addHelpText(
       "after",
       formatExamples({

@@ -1,18 +1,24 @@
-/** Formats the new failures, the failure groups and the verdict of a sweep for the terminal. */
+/** Formats the new failures, the evidence and the verdict of a sweep for the terminal. */
 
-import { describeCaveats, describeSearchEvidence } from "../../../properties/outcome/evidence.ts";
+import {
+  abbreviateNames,
+  describeCaveats,
+  describeSearchEvidence,
+} from "../../../properties/outcome/evidence.ts";
+import { capitalize } from "../../../properties/outcome/findings.ts";
 import { quoteCheckLabel } from "../../../properties/results/lead.ts";
 import type { Study } from "../../../properties/results/study-result.ts";
-import { type LabeledLine, verdictSymbols } from "../../../reports/summary/layout.ts";
-import { countOf, countText, instantText } from "../../../sim/parts/text/number-text.ts";
+import { type LabeledLine, toNote } from "../../../reports/summary/layout.ts";
+import { groupBy } from "../../../sim/parts/collections/group-by.ts";
+import { countOf, countText } from "../../../sim/parts/text/number-text.ts";
 import { describeFailureRate, formatFailureRate } from "../../terminal/failure-rate.ts";
 import { renderLayout, type TextLayout } from "../../terminal/layout.ts";
 import { printable } from "../../terminal/printable.ts";
 import { renderStudyOutcome } from "../../terminal/study-text.ts";
 import { type Paint, renderFields, renderVerdict, table } from "../../terminal/terminal.ts";
-import { type FailureGroup, groupId, listRunFailures } from "./failure-groups.ts";
+import { groupId, listRunFailures } from "./failure-groups.ts";
+import { isSearchPlan, listFailedChecks, type SearchResults } from "./search-text.ts";
 import type { SeedLine } from "./seed-line.ts";
-import type { Summary } from "./summary.ts";
 
 const maxPrintedGroups = 20;
 
@@ -39,8 +45,6 @@ export function createNewFailureRenderer(paint: Paint): (line: SeedLine, replay:
   };
 }
 
-const maxCaveats = 3;
-
 /**
  * Joins the parts of a sweep's results. The verdict follows them.
  *
@@ -52,120 +56,114 @@ export function renderSweepResults(
   width: number,
   followsQuestion = false,
 ): string {
-  const tables = parts
-    .flatMap(({ tables = [] }) => tables)
-    .map((each) => (typeof each === "string" ? each.replace(/^\n/, "") : each));
+  const tables = parts.flatMap(({ tables = [] }) => tables);
   const lines = parts.flatMap(({ lines = [] }) => lines);
+  const hints = parts.flatMap(({ hints = [] }) => hints);
   const closing = parts.map(({ closing = "" }) => closing).join("");
   const answer = parts.find((each) => each.answer)?.answer;
   const caseAnswers = parts.flatMap((each) => each.caseAnswers ?? []);
-  const text = renderLayout({ answer, caseAnswers, tables, lines, closing }, paint, width);
+  const text = renderLayout({ answer, caseAnswers, tables, lines, hints, closing }, paint, width);
   const separator = followsQuestion && answer === undefined ? "\n" : "";
-  return separator + (text + (closing ? "" : "\n")).replace(/^\n/, "");
+  return separator + (text + (closing || hints.length > 0 ? "" : "\n")).replace(/^\n/, "");
 }
 
-/** Says what a passing verdict does not cover. */
+/** Further reasons for caveats and for skipped checks are left to `--verbose`. */
+const maxReasons = 3;
+
+/**
+ * Says what a passing verdict does not cover.
+ *
+ * @param isSearch also says what was searched, and names the checks that never ran
+ */
 export function listCheckNotes(
-  { evidence, verdict }: Summary,
-  seeds: readonly SeedLine[],
+  { plan, lines, summary: { evidence, verdict } }: SearchResults,
+  isSearch = false,
 ): readonly LabeledLine[] {
   if (evidence === undefined) return [];
   const ran = new Set(evidence.checks.map(({ name }) => name));
-  const unchecked = new Set(
-    evidence.skipped.map(({ name }) => name).filter((name) => !ran.has(name)),
+  const unchecked = new Map(
+    evidence.skipped.filter(({ name }) => !ran.has(name)).map((each) => [each.name, each]),
   );
   // Counting the original scenario's predictions here would suggest that a guarantee went unchecked.
   let dropped = 0;
-  for (const { name, cause } of seeds[0]?.evidence?.skipped ?? [])
+  for (const { name, cause } of lines[0]?.evidence?.skipped ?? [])
     if (cause === "modified-scenario" && unchecked.delete(name)) dropped += 1;
   const gaps = [
-    unchecked.size > 0 && `${countOf(unchecked.size, "check")} never ran`,
+    !isSearch && unchecked.size > 0 && `${countOf(unchecked.size, "check")} never ran`,
     dropped > 0 && `${countOf(dropped, "check")} skipped because the scenario was modified`,
   ].filter(Boolean);
   // As in a single run, a failure needs no reminder that limits are not guaranteed.
   const caveats = (evidence.caveats ?? []).filter(
     (each) => verdict !== "broken" || !each.isUnguaranteedLimit,
   );
-  return [
+  const notes = [
+    ...(isSearch ? describeNeverChecked([...unchecked.values()]) : []),
     ...(gaps.length > 0 ? [`${gaps.join("; ")} (see --verbose).`] : []),
     ...(evidence.faults === 0 ? ["No fault was injected into the database."] : []),
-    ...describeCaveats({ ...evidence, caveats }, maxCaveats).map(([, text]) => text),
-  ].map((text) => ["note", text]);
+    ...describeCaveats({ ...evidence, caveats }, maxReasons).map(([, text]) => text),
+  ].map(toNote);
+  if (!isSearch) return notes;
+  const { runs, faults, writesAcknowledged } = evidence;
+  const scope = `${countOf(runs, "run")} with ${countOf(faults, "fault")} and ${countOf(writesAcknowledged, "acknowledged write")}`;
+  const ending = plan.stoppedAtFailure ? "; stopped at the first failure" : "";
+  return [["searched", scope + ending], ...notes];
 }
 
-/** Renders one row per scenario, followed by the evidence. */
-export function renderScenarioTable(
-  { scenarios, evidence }: Summary,
-  paint: Paint,
-  width: number,
-): string {
-  const head = ["scenario", "runs", "broken", "unknown", "failing seeds (95 % CI)"];
-  const counts = table(
-    [
-      head.map((text) => ({ text, paint: paint.dim })),
-      ...scenarios.map(({ scenario, runs, broken, unknown, failureShare }) => [
-        { text: scenario },
-        { text: countText(runs) },
-        { text: countText(broken) },
-        { text: countText(unknown) },
-        {
-          text:
-            runs === 0
-              ? "no runs"
-              : unknown === runs
-                ? "unknown"
-                : runs === 1
-                  ? "too few runs"
-                  : formatFailureRate(broken, failureShare),
-        },
-      ]),
+function describeNeverChecked(checks: readonly { name: string; reason: string }[]): string[] {
+  const list = (group: typeof checks) =>
+    `never checked: ${abbreviateNames(group.map(({ name }) => name))}`;
+  const byReason = groupBy(checks, ({ reason }) => reason);
+  return byReason.size > maxReasons
+    ? [`${list(checks)} (see --verbose).`]
+    : Array.from(byReason, ([reason, group]) => `${list(group)}. ${capitalize(reason)}.`);
+}
+
+/**
+ * Says what the runs tested, and lists the failures of a study, which has not opened with them.
+ * `verbose` adds every check, and the results of each scenario.
+ */
+export function describeFindings(
+  results: SearchResults,
+  { paint, width, verbose }: { paint: Paint; width: number; verbose?: boolean | undefined },
+): TextLayout {
+  const {
+    plan,
+    summary: { scenarios, evidence },
+  } = results;
+  const isSearch = isSearchPlan(plan);
+  const lines = listCheckNotes(results, isSearch);
+  const failures = { failedChecks: isSearch ? [] : listFailedChecks(results, verbose) };
+  if (!verbose)
+    return {
+      tables: [failures],
+      lines,
+      hints: isSearch && evidence ? ["All checks: --verbose"] : [],
+    };
+  const rows = [
+    ["scenario", "runs", "broken", "unknown", "failing seeds (95 % CI)"],
+    ...scenarios.map(({ scenario, runs, broken, unknown, failureShare }) => [
+      scenario,
+      ...[runs, broken, unknown].map((count) => countText(count)),
+      runs <= 1
+        ? "too few runs"
+        : unknown === runs
+          ? "unknown"
+          : formatFailureRate(broken, failureShare),
+    ]),
+  ].map((row, index) =>
+    row
+      .slice(0, plan.stoppedAtFailure && -1)
+      .map((text) => ({ text, ...(index === 0 && { paint: paint.dim }) })),
+  );
+  return {
+    tables: [
+      failures,
+      // The closing lines have the figures of a single scenario.
+      scenarios.length > 1 ? table(rows, width) : "",
+      evidence ? renderFields(describeSearchEvidence(evidence), width) : "",
     ],
-    width,
-  );
-  return evidence === undefined
-    ? counts
-    : `${counts}\n${renderFields(describeSearchEvidence(evidence), width)}`;
-}
-
-/** Renders each kind of failure with its shortest example and the command that reproduces it. */
-export function renderFailureGroups(summary: Summary, paint: Paint, isBrief = false): string {
-  const { verdict, groups, idle: unfailedControls } = summary;
-  const groupTexts = groups
-    .slice(0, isBrief ? 1 : maxPrintedGroups)
-    .map((group) => renderGroup(group, paint));
-  const more = groups.length - groupTexts.length;
-  const omittedNote =
-    more > 0
-      ? [`and ${countOf(more, "more kind")} of failure${isBrief ? " (--verbose)" : ""}\n`]
-      : [];
-  // Control runs that never failed are omitted after a real failure, so as not to distract from it.
-  const passingControlRuns = (verdict === "broken" ? [] : unfailedControls).map(
-    ({ scenario, case: caseName, property, label }) =>
-      `\n${paint.verdict.unknown(verdictSymbols.unknown)} ${printable(`${scenario}: ${quoteCheckLabel(property, label)} was expected to fail on at least one seed, but never did (${caseName})`)}\n`,
-  );
-  return [...groupTexts, ...omittedNote, ...passingControlRuns].join("");
-}
-
-function renderGroup(
-  { kind, scenario, property, label, runs, seeds, shortest, ...group }: FailureGroup,
-  paint: Paint,
-) {
-  const verdict = kind === "unknown" ? "unknown" : "broken";
-  const caseSuffix = group.case === "" ? "" : ` (${group.case})`;
-  const more = runs > seeds.length ? ", …" : "";
-  const failureTime =
-    kind === "crash" || shortest.isMetric ? "" : `, at ${instantText(shortest.at)}`;
-  return [
-    `\n${paint.verdict[verdict](`${verdictSymbols[verdict]} ${kind}`)} ${paint.bold(printable(`${scenario}: ${label ?? property}`))}${printable(caseSuffix)}\n`,
-    // `shrink --property` takes the name.
-    label === undefined ? "" : `  check: ${printable(property)}\n`,
-    `  in ${countOf(runs, "run")}: ${seeds.length === 1 ? "seed" : "seeds"} ${seeds.join(", ")}${more}\n`,
-    group.follows === undefined
-      ? ""
-      : `  probably a consequence: ${printable(group.follows)} failed first\n`,
-    `  ${shortest.isMetric ? "example" : "shortest"}: seed ${shortest.seed}${failureTime}: ${printable(shortest.reason)}\n`,
-    `  replay: ${printable(shortest.replay)}\n`,
-  ].join("");
+    lines: lines.filter(([label]) => label === "searched"),
+  };
 }
 
 /**
@@ -173,18 +171,17 @@ function renderGroup(
  * check") and the verdict.
  */
 export function renderSweepVerdict(
-  summary: Summary,
+  results: SearchResults & { readonly study: Study | undefined },
   paint: Paint,
-  study?: Study,
   isQuiet = false,
 ): string {
+  const { plan, summary, study } = results;
   const { verdict, sentence, runs, planned } = summary;
-  const missingRuns = planned - runs;
   return [
-    missingRuns > 0
-      ? `${countText(missingRuns)} of ${countText(planned)} planned runs are not included in these results\n`
+    runs < planned && !plan.stoppedAtFailure
+      ? `${countText(planned - runs)} of ${countText(planned)} planned runs are not included in these results\n`
       : "",
-    verdict === "unknown" ? "" : renderFailureRate(summary),
+    verdict === "unknown" ? "" : renderFailureRate(results),
     study
       ? renderStudyOutcome({ ...study, outcome: summary.outcome ?? study.outcome }, paint, isQuiet)
       : "",
@@ -194,11 +191,13 @@ export function renderSweepVerdict(
     .join("");
 }
 
-/** One seed is no sample. A study reports the failures of each variant instead. */
-export const renderFailureRate = ({ points, scenarios, broken, failureShare }: Summary): string =>
-  scenarios.every(({ runs }) => runs <= 1) ||
-  points?.some(({ values, baseline }) => baseline || Object.keys(values).length > 0)
+/**
+ * One seed is no sample, and neither are the seeds up to the first failure. A study reports the
+ * failures of each variant instead.
+ */
+export const renderFailureRate = ({ plan, summary }: SearchResults): string =>
+  !isSearchPlan(plan) || plan.stoppedAtFailure || summary.scenarios.every(({ runs }) => runs <= 1)
     ? ""
-    : `${printable(describeFailureRate(broken, failureShare))}\n`;
+    : `${printable(describeFailureRate(summary.broken, summary.failureShare))}\n`;
 
 const normalizeSpaces = (text: string): string => text.replaceAll(/[\u00a0\u2009\u202f]/g, " ");

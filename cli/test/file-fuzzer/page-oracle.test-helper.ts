@@ -33,9 +33,7 @@ const listFigures = (text: string) => text.match(/(?<![\w.,-])\d[\d,]*(\.\d+)?(?
 export function* listOmissions(terminal: string, page: string) {
   const text = getOpenText(page);
   const shown = new Set(listFigures(text));
-  // A page shows the tally of a search as a grid of seeds.
-  const tally = /^scenario +runs +broken.*?\n\n/ms;
-  for (const line of terminal.replaceAll(otherLines, "").replace(tally, "").split("\n")) {
+  for (const line of terminal.replaceAll(otherLines, "").split("\n")) {
     const missing = listFigures(line).filter((figure) => !shown.has(figure));
     if (missing.length > 0) yield `missing figure: ${missing.join(", ")} in "${line.trim()}"`;
     // A row of a failed expectation ends with its result.

@@ -4,6 +4,7 @@
  */
 
 import { getSettingValues, getSystemDriver } from "../../properties/contracts/system-checks.ts";
+import { isImplicit } from "../../properties/results/verdict.ts";
 import { isOwn } from "../../scenarios/engine/overrides/own-expectations.ts";
 import {
   explainUnusedPreference,
@@ -117,7 +118,7 @@ function followsPreference({ own: { expect }, system, isSet }: OldCase): boolean
     return false;
   const names = expect.map(({ property }) => property.name);
   const own = names.filter(
-    (name, at) => isOwn(expect[at]!) || (expect[at]!.isRequired && name !== "serves-requests"),
+    (name, at) => isOwn(expect[at]!) || (expect[at]!.isRequired && !isImplicit({ name })),
   );
   const isStrong = (name: string) => checksOfStrongReads.test(name);
   return !isSet("strongReadLevel") && !(own.every(isStrong) && names.some(isStrong));

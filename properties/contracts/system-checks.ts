@@ -200,8 +200,6 @@ export interface Highlight {
 export interface Headline extends Partial<Headings> {
   /** A short label for each coverage mark that charts should show. */
   readonly marks?: Readonly<Record<string, string>>;
-  /** Returns clauses for the summary of a successful run, such as "3 deadlocks". */
-  sentence?(measures: Measures): readonly string[];
 }
 
 /** Returns the writes that a step committed, if any. Each write is reported once. */

@@ -1,12 +1,22 @@
-/** The short answers with which a result of several cases opens. */
+/** The short answers with which a result opens, unless its scenario has its own. */
 
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
-import { getCaseLabel, getCheckLabel } from "../results/lead.ts";
+import { lengthText, plainText } from "../../sim/parts/text/number-text.ts";
+import { formatMetric } from "../metrics/metric-labels.ts";
+import { getCaseLabel } from "../results/lead.ts";
+import { listCaseChecks } from "../results/limit-results.ts";
 import type { OutcomeTone } from "../results/outcome-result.ts";
 import type { CaseResult, RunResult } from "../results/run-result.ts";
+import { isOwnExpectation } from "../results/verdict.ts";
+import type { ZoneLatencies } from "../results/zone-facts.ts";
+import { describeDifference } from "./case-differences.ts";
 import { describeEarlyStop, describeSmallSample, examineCase } from "./case-outcome.ts";
-import { capitalize } from "./findings.ts";
-import { describeOverload } from "./load-text.ts";
+import { describeMeasuredValue } from "./expectations.ts";
+import { capitalize, lowerFirst } from "./findings.ts";
+import { describeCapacityFailure, unknownCapacity } from "./load-text.ts";
+import { listMetricColumns } from "./metric-columns.ts";
+import { opensWithCapacity } from "./outcome.ts";
+import { describeUnmet, listUnmet } from "./standing-text.ts";
 
 export interface CaseAnswer {
   /** The label of the case, or of all cases that have this answer. */
@@ -27,7 +37,7 @@ export const mergeAnswers = (answers: readonly CaseAnswer[]): readonly CaseAnswe
 const maxListedNeighbors = 3;
 
 function nameCases(same: readonly CaseAnswer[], all: readonly CaseAnswer[]): string {
-  if (same.length === all.length) return "every case";
+  if (all.length > 1 && same.length === all.length) return "every case";
   const [first, last] = [same[0]!, same.at(-1)!];
   const areNeighbors = all.indexOf(last) - all.indexOf(first) === same.length - 1;
   return areNeighbors && same.length > maxListedNeighbors
@@ -35,55 +45,107 @@ function nameCases(same: readonly CaseAnswer[], all: readonly CaseAnswer[]): str
     : same.map(({ name }) => name).join(", ");
 }
 
-/** A scenario with a written answer needs no others. */
-export const listCaseAnswers = (run: RunResult): readonly CaseAnswer[] =>
-  run.cases.length < 2 || run.subject
-    ? []
-    : mergeAnswers(
-        run.cases.map((each) => ({ name: getCaseLabel(run, each), ...answerCase(each) })),
-      );
+/** An answer that states the outcome needs no others. */
+export function listCaseAnswers(run: RunResult): readonly CaseAnswer[] {
+  if (opensWithCapacity(run) || (run.subject && run.explanation)) return [];
+  const drafts = run.cases.map((result) => ({ result, ...answerCase(run, result) }));
+  return mergeAnswers(
+    drafts.map((each) => {
+      const clauses = [each.text, describeDifference(each, drafts), each.expectations];
+      const text = `${capitalize(clauses.filter(Boolean).join("; "))}.`;
+      return { name: getCaseLabel(run, each.result), tone: each.tone, text };
+    }),
+  );
+}
 
-/** Depends only on the case, so that it has the same answer when it runs alone. */
-export function answerCase(result: CaseResult): Omit<CaseAnswer, "name"> {
-  const { outcome, stated } = examineCase(result);
+/** States lost data, a failed check or limit, the figures that the file names, and the worst finding. */
+function answerCase(run: RunResult, result: CaseResult) {
+  const { facts, verdict } = result;
+  const { outcome, stated, problems } = examineCase(result);
   const { tone } = outcome;
+  const earlyStop = describeEarlyStop(result);
   // The table has the lesser problems.
-  const finding = stated.length > 1 ? stated[0]!.text : outcome.label;
-  const label = capitalize(describeEarlyStop(result) ?? finding);
-  const clauses = [
-    label,
-    tone === "good" && describeSmallSample(result.facts),
-    describeCapacity(result, label),
-    describeExpectations(result),
+  const finding = earlyStop ?? (stated.length > 1 ? stated[0]!.text : lowerFirst(outcome.label));
+  const loss = problems.find(
+    (each) => each.aspect === "stream" || (each.aspect === "loss" && each.tone === "bad"),
+  );
+  const checks = earlyStop ? [] : listCaseChecks(run, result);
+  const [unmet, ...others] = listUnmet(checks);
+  const harm = tone === "bad" ? finding : loss?.text;
+  // A failed guarantee is itself the finding.
+  const isStated = unmet && !isOwnExpectation(unmet) && tone === "bad";
+  const failure =
+    unmet && !isStated
+      ? describeUnmet(unmet, facts, !finding.includes(unmet.limit?.measured ?? ""))
+      : undefined;
+  const isHealthy = stated.length === 0 && unmet && finding === describeUnmet(unmet, facts);
+  const more = others.filter(isOwnExpectation).length;
+  const leading = [harm, failure && failure + (more > 0 ? ` (and ${more} more)` : "")];
+  const trailing = [
+    !isHealthy && finding !== harm && !(failure && finding === "result unknown") && finding,
+    tone === "good" && describeSmallSample(facts),
+    describeCapacity(result, finding, tone),
   ];
-  const tones = { holds: tone, unknown: tone === "bad" ? tone : "unknown", broken: "bad" } as const;
-  return { tone: tones[result.verdict], text: `${clauses.filter(Boolean).join("; ")}.` };
+  const known = [...leading, ...trailing].filter(Boolean).join("; ");
+  const figures = earlyStop ? [] : listNamedFigures(run, result, known);
+  const isMissed = checks.some((each) => each.expectation === "broken") || verdict === "broken";
+  return {
+    tone: isMissed || tone === "bad" ? "bad" : unmet || verdict === "unknown" ? "unknown" : tone,
+    text: [...leading, ...figures, ...trailing].filter(Boolean).join("; "),
+    kind: stated[0]?.aspect ?? tone,
+    expectations: !unmet && checks.some(isOwnExpectation) && "meets the expectations",
+  } as const;
 }
 
-/** Adds what the label does not say about the table's capacity. */
-function describeCapacity({ capacity, facts }: CaseResult, label: string): string | undefined {
-  const [overload] = facts.overloads ?? [];
-  if (overload) return label.endsWith(describeOverload(overload)) ? "" : describeOverload(overload);
-  if (capacity === undefined || /sustain this load/.test(label)) return undefined;
-  if (capacity.missesTargets) return "the table misses its limits";
-  if (capacity.isYes)
-    return facts.consumers?.length
-      ? "the table and its consumers sustain this load"
-      : "the table sustains this load";
-  if (capacity.isUnknown) return "whether this load can be sustained is unknown";
-  return facts.failsCapacity === "later" ? "the table cannot sustain this load" : undefined;
+/** The table has the others. */
+const maxNamedFigures = 3;
+
+/** @param known the other clauses, whose figures are not repeated */
+function listNamedFigures(run: RunResult, result: CaseResult, known: string): readonly string[] {
+  const { properties, measures, facts } = result;
+  const limited = properties.flatMap((check) =>
+    isOwnExpectation(check) && check.expectation === "holds" && check.limit
+      ? { label: check.limit.subject, texts: [describeMeasuredValue(check, result)!] }
+      : [],
+  );
+  const named = listMetricColumns(run, run.lead?.metrics ?? []).flatMap((column) => {
+    const { heading, metric = "", describe } = column;
+    const cell = describe(result);
+    if (cell === undefined) return [];
+    const zones = facts.zoneLatencies?.find((each) => each.metric === metric);
+    if (zones) return { label: lowerFirst(heading), texts: [describeZoneRange(zones)] };
+    const value = Object.hasOwn(measures, metric) ? [formatMetric(metric, measures[metric]!)] : [];
+    return { label: lowerFirst(heading), texts: [cell.brief ?? lowerFirst(cell.text), ...value] };
+  });
+  const figures = [...groupBy([...limited, ...named], ({ label }) => label).values()]
+    .map(([first]) => first!)
+    .filter(
+      ({ texts }) => !texts.some((text) => known.includes(` ${text}`) || known.startsWith(text)),
+    )
+    .slice(0, maxNamedFigures)
+    .map(({ label, texts }) => `${label}: ${texts[0]}`);
+  const { throughput } = facts;
+  return throughput === undefined
+    ? figures
+    : [...figures, `served ${plainText(throughput)} requests/s`];
 }
 
-function describeExpectations({ properties }: CaseResult): string | undefined {
-  const own = properties.filter((it) => it.expectation && it.name !== "serves-requests");
-  for (const [verdict, verb] of [
-    ["broken", "misses"],
-    ["unknown", "cannot confirm"],
-  ]) {
-    const [first, ...others] = own.filter(({ expectation }) => expectation === verdict);
-    const name =
-      first && getCheckLabel(first) + (first.expected === "broken" ? " is violated" : "");
-    if (name) return `${verb} "${name}"${others.length > 0 ? ` and ${others.length} more` : ""}`;
+/** The median of all clients would describe none of them. */
+function describeZoneRange({ kind, medians }: ZoneLatencies): string {
+  const [min, max] = [Math.min, Math.max].map((pick) => lengthText(pick(...Object.values(medians))));
+  return `${min} to ${max}, by ${kind === "zone" ? kind : "Region"}`;
+}
+
+/** Adds what the finding does not say about the table's capacity. */
+function describeCapacity({ capacity, facts }: CaseResult, finding: string, tone: OutcomeTone) {
+  if (facts.overloads?.length || facts.failsCapacity === "later" || facts.hasUnknownCapacity) {
+    const isUnknown = facts.hasUnknownCapacity && !facts.overloads?.length;
+    const text = isUnknown ? unknownCapacity : describeCapacityFailure(facts);
+    return text === finding ? undefined : text;
   }
-  return own.length > 0 ? "meets the expectations" : undefined;
+  // Throttled attempts raise the question, and a healthy case has no other answer.
+  if (!capacity?.isYes || (tone !== "good" && !facts.requests?.throttledAttempts)) return undefined;
+  return facts.consumers?.length
+    ? "the table and its consumers sustain this load"
+    : "the table sustains this load";
 }

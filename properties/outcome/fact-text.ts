@@ -221,6 +221,12 @@ function describeKeys({ partitions, isPartial }: OutageFacts, { leadership }: Ca
     : `${bound}${countText(affected)} of ${countOf(total, "written partition")}`;
 }
 
+/** Says which of several outages `describePhases` explains. Sides and zones have their own. */
+export function describeOutageScope({ outage, minorityOutage, localOutage }: CaseFacts): string {
+  if (outage && minorityOutage) return "outside the minority side: ";
+  return outage && localOutage ? "for all clients: " : "";
+}
+
 /** A reason that lasted for less than this share of an outage is left out. */
 const negligibleShare = 0.02;
 

@@ -33,6 +33,10 @@ export const [bad, degraded] = [createProblem("bad"), createProblem("degraded")]
 export const formatProblem = ({ text, cause }: Pick<Problem, "text" | "cause">): string =>
   cause === undefined ? text : `${text} (${cause})`;
 
+/** Returns the text without its count, share or length, such as "writes lost". */
+export const nameProblem = ({ text }: Problem): string =>
+  text.replace(/^(at least )?[<\d][\d,.]*(\s%)?\s(of\s)?| by (up to|at least) .*/, "");
+
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** Leaves an acronym such as "GSI" unchanged. */

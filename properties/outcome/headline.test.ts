@@ -15,7 +15,7 @@ import {
   violated,
   writes,
 } from "./cases.test-helper.ts";
-import { describeOutcome, formatHeadline, nameCapacityAnswer } from "./outcome.ts";
+import { describeOutcome, formatHeadline } from "./outcome.ts";
 
 const headline = fromRun((run) => {
   const outcome = describeOutcome(run);
@@ -114,12 +114,6 @@ testRule(
     [[{ ...missed, ...lossy }], { ...capacity(true), ...broken }, "bad: 2 writes lost"],
   ],
 );
-
-testRule("a capacity answer names its case if there are several", fromRun(nameCapacityAnswer), [
-  [[{}], capacity(true), "answer"],
-  [[{}], capacity(true, { caseName: "A" }), "capacity answer"],
-  [[{}, {}], capacity(true, { caseName: "B" }), "capacity answer (B)"],
-]);
 
 testRule("a run that fails without a failed case was not deterministic", headline, [
   [[{}, {}], broken, "bad: Not deterministic"],

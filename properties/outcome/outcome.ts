@@ -4,8 +4,9 @@
  * answer (its subject), or else the label of the main case.
  */
 
+import { countOf, dollarText } from "../../sim/parts/text/number-text.ts";
 import { isControlRun } from "../facts/violated-checks.ts";
-import { getAnswerWord, isNo } from "../results/capacity-result.ts";
+import type { CaseFacts } from "../results/case-facts.ts";
 import { expectsFailure, getCaseLabel, selectLeadCases } from "../results/lead.ts";
 import { getVerdictWithoutLimits } from "../results/limit-results.ts";
 import type { Outcome, OutcomeTone } from "../results/outcome-result.ts";
@@ -13,6 +14,7 @@ import type { RunCapacity, RunResult, RunSubject } from "../results/run-result.t
 import type { Verdict } from "../results/verdict.ts";
 import { type CaseFindings, examineCase } from "./case-outcome.ts";
 import { capitalize, formatProblem } from "./findings.ts";
+import { describeCapacityFailure, unknownCapacity } from "./load-text.ts";
 
 export type { CaseOutcome, Outcome, OutcomeEntry, OutcomeTone } from "../results/outcome-result.ts";
 export { allowsCheckMark, describeCaseOutcome, findEarlyStop } from "./case-outcome.ts";
@@ -26,13 +28,6 @@ export const findHeadlineAnswer = ({ capacity }: RunResult): RunCapacity | undef
 /** True if the outcome is that answer, because no check overrules it. */
 export const opensWithCapacity = (result: RunResult): boolean =>
   findHeadlineAnswer(result) !== undefined && getVerdictWithoutLimits(result) === "holds";
-
-/** Names the capacity answer, so that its "Yes" is not read as the answer to a file's question. */
-export function nameCapacityAnswer(result: RunResult): string {
-  const subject = result.cases.find(({ name }) => name === result.capacity?.caseName);
-  if (subject === undefined) return "answer";
-  return `capacity answer${result.cases.length > 1 ? ` (${getCaseLabel(result, subject)})` : ""}`;
-}
 
 /** Returns the outcome of each case, and a headline for the run. */
 export function describeOutcome(result: RunResult): Outcome {
@@ -56,7 +51,7 @@ function describeCases(result: RunResult): Outcome {
   const mainCase = result.cases[index]!;
   const mainLabel = cases.length > 1 ? getCaseLabel(result, mainCase) : undefined;
   let chosen: Headline = main.outcome;
-  if (isAboutTable) chosen = labelCapacity(capacity, main);
+  if (isAboutTable) chosen = labelCapacity(capacity, main, mainCase.facts);
   else if (isAboutSubject) chosen = labelSubject(subject, main, verdict, mainLabel, findings);
   const { label, tone, cause, detail, detailCaseLabel } = chosen;
   const headline = {
@@ -72,9 +67,8 @@ function describeCases(result: RunResult): Outcome {
     if (verdict === "holds" && tone !== "bad") affectedIndex = findOmittedCase(result, findings);
   } else if (!isAboutTable) affectedIndex = findAffectedCase(result, findings, main);
   if (affectedIndex >= 0) {
-    const mainText = formatProblem({ text: label, ...(cause && { cause }) });
     return {
-      label: isAboutSubject ? label : `${mainText} in the case "${mainLabel}"`,
+      label: isAboutSubject ? label : `${label} in the case "${mainLabel}"`,
       tone: verdict === "broken" ? tone : "bad",
       detail: findings[affectedIndex]!.problems[0]!.text,
       detailCaseLabel: getCaseLabel(result, result.cases[affectedIndex]!),
@@ -154,19 +148,21 @@ export const listTableProblems = ({ problems }: CaseFindings) =>
   problems.filter(({ tone, aspect }) => tone === "bad" || aspect !== "staleness");
 
 /** The answer can be "No" although this run served everything: the load may not last. */
-function labelCapacity(answer: RunCapacity, findings: CaseFindings): Headline {
+function labelCapacity(answer: RunCapacity, findings: CaseFindings, facts: CaseFacts): Headline {
   const problems = listTableProblems(findings);
-  const word = getAnswerWord(answer);
-  const tone =
-    answer.isYes || isNo(answer)
-      ? (problems[0]?.tone ?? (answer.isYes ? "good" : "degraded"))
-      : "unknown";
-  if (problems.length === 0) return { label: word, tone };
-  // The capacity answer names the limit.
-  const text = problems
-    .map((problem) => (problem.aspect === "availability" ? problem.text : formatProblem(problem)))
-    .join(", ");
-  return { label: `${word}${answer.isYes ? ", but" : ":"} ${text}`, tone };
+  const { isYes, isUnknown, monthlyCost } = answer;
+  const texts = [
+    ...(isUnknown ? [unknownCapacity] : []),
+    ...(facts.failsCapacity === "later" ? [describeCapacityFailure(facts)] : []),
+    ...problems.map(({ text }) => text),
+  ];
+  return {
+    label: capitalize(
+      texts.join("; ") || `served all ${countOf(facts.requests?.total ?? 0, "request")}`,
+    ),
+    tone: isUnknown ? "unknown" : (problems[0]?.tone ?? (isYes ? "good" : "degraded")),
+    ...(monthlyCost !== undefined && { detail: `${dollarText(monthlyCost)} per month` }),
+  };
 }
 
 /** A detail about one of the label's cases is a sentence that starts with that case. */
@@ -187,6 +183,10 @@ export function formatHeadline(outcome: Omit<Outcome, "tone" | "cases">): string
     .join(detailCaseLabel === undefined ? "; " : ". ");
   return caseLabel === undefined ? text : `${text} (case: ${caseLabel})`;
 }
+
+/** The text of the `outcome:` line. The rows and `cause` lines above it have the causes. */
+export const formatFindings = ({ cause: _, ...outcome }: Omit<Outcome, "tone" | "cases">): string =>
+  formatHeadline(outcome);
 
 /** A symbol for each tone, so that color is never the only indicator. None is a check mark. */
 export const toneSymbols: Readonly<Record<OutcomeTone, string>> = {

@@ -2,10 +2,11 @@
 
 import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
 import { countOf } from "../../sim/parts/text/number-text.ts";
+import { getExplanation, isNo } from "../results/capacity-result.ts";
 import type { RunResult } from "../results/run-result.ts";
 import { isLesson } from "./expectations.ts";
 import { capitalize } from "./findings.ts";
-import { describeOutcome, formatDetail, formatHeadline, nameCapacityAnswer } from "./outcome.ts";
+import { describeOutcome, formatDetail, formatHeadline, opensWithCapacity } from "./outcome.ts";
 import { describeUncheckedInRun } from "./unchecked-expectations.ts";
 
 /** Returns the scenario's own answer, its reason, and any serious problem that they omit. */
@@ -19,14 +20,15 @@ export function describeLesson(run: RunResult): readonly string[] | undefined {
 
 /** Returns the answer that the terminal prints above a brief scorecard. */
 export function summarizeAnswer(run: RunResult): string {
-  const { subject, explanation, cause } = run;
+  const { subject, explanation } = run;
+  if (opensWithCapacity(run)) return run.capacity!.sentence;
   const outcome = describeOutcome(run);
   // The rows show the details of an outcome, but a file's own answer and another case's loss stay.
   const { detail: _, ...brief } = outcome;
   const headline = `${formatHeadline(subject || outcome.detailCaseLabel ? outcome : brief)}.`;
   const sentences =
     describeLesson(run) ??
-    (explanation && !subject ? [explanation, headline] : [headline, explanation ?? cause]);
+    (explanation && !subject ? [explanation, headline] : [headline, explanation]);
   return sentences.filter(Boolean).join(" ");
 }
 
@@ -39,9 +41,7 @@ export function listAnswerNotes(run: RunResult): readonly string[] {
     changes.length > 0 &&
       !controls &&
       "Your options apply to every case, so a case may not match its name.",
-    capacity &&
-      (capacity.missesTargets || !capacity.isYes) &&
-      `${capitalize(nameCapacityAnswer(run))}: ${capacity.sentence}`,
+    capacity && !opensWithCapacity(run) && isNo(capacity) && getExplanation(capacity),
   ].filter((text) => typeof text === "string");
 }
 

@@ -1,5 +1,7 @@
 /** The wording of results that the system does not guarantee, or that rest on an assumption. */
 
+import type { CaseFacts } from "../results/case-facts.ts";
+import { getCheckLabel } from "../results/lead.ts";
 import type { CaseResult, PropertyResult } from "../results/run-result.ts";
 import { findAssumedLag } from "./lag-text.ts";
 
@@ -37,3 +39,20 @@ export const describeNoneSeen = (reason: string): string =>
 
 export const describeStanding = ({ notGuaranteed }: Pick<PropertyResult, "notGuaranteed">) =>
   notGuaranteed && describeNoGuarantee(notGuaranteed);
+
+/** Lists the checks that did not end as expected. Failures come first. */
+export const listUnmet = (checks: readonly PropertyResult[]): readonly PropertyResult[] =>
+  checks
+    .filter(({ verdict, expected }) => verdict !== expected)
+    .sort((one, other) => Number(one.verdict === "unknown") - Number(other.verdict === "unknown"));
+
+/** @param hasFigure whether a missed limit is stated with its measured value */
+export function describeUnmet(check: PropertyResult, facts: CaseFacts, hasFigure = true): string {
+  const { verdict, limit, metric } = check;
+  const label = `"${getCheckLabel(check)}"`;
+  if (verdict === "unknown") return `${label} is unknown`;
+  if (verdict === "holds") return `${label} was expected to fail but did not`;
+  if (limit === undefined || !hasFigure) return `${label} fails`;
+  const qualifier = findAssumedLag(facts, metric) ? " with an assumed delay" : "";
+  return `${limit.subject}: ${limit.measured}${qualifier}, but must be ${limit.range}`;
+}

@@ -47,14 +47,11 @@ export interface CaseOutcome {
 }
 
 export interface Outcome {
-  /**
-   * The answer to the scenario's question, or else the label of the main case. For a user's table,
-   * it starts with "Yes" or "No".
-   */
+  /** The answer to the scenario's question, or else the label of the main case. */
   readonly label: string;
   readonly tone: OutcomeTone;
   readonly cause?: string;
-  /** What the label leaves out about the main case. Absent for a user's table. */
+  /** What the label leaves out about the main case. For `my-table`, it is the monthly cost. */
   readonly detail?: string;
   /** The case that the detail describes, for readers. Set if the label is about other cases too. */
   readonly detailCaseLabel?: string;

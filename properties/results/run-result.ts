@@ -150,7 +150,7 @@ export interface CaseResult {
   readonly mergedCases?: readonly string[];
   readonly system: string;
   readonly verdict: Verdict;
-  /** A one-sentence summary of the result. */
+  /** The check that decides the verdict or, if the verdict is "holds", the outcome. */
   readonly sentence: string;
   readonly fingerprint: string;
   readonly events: number;
@@ -264,6 +264,7 @@ export interface RunResult {
   readonly tool: string;
   readonly version: string;
   readonly scenario: string;
+  /** Empty if the author wrote none. */
   readonly question: string;
   readonly source: string;
   /** Absent in the results of a search. */
@@ -274,11 +275,11 @@ export interface RunResult {
   readonly descriptionHash?: string;
   readonly fingerprint: string;
   readonly verdict: Verdict;
-  /** One plain sentence that answers the scenario's question or states what went wrong. */
+  /** The text of the verdict. If that is "holds", the scenario's own answer replaces it. */
   readonly sentence: string;
   /** A second sentence that explains the result, if the scenario provides one. */
   readonly cause?: string;
-  /** The scenario's own prose, which adds to the outcome. Absent if `sentence` is only a summary. */
+  /** The scenario's own answer with its cause, which opens the result. */
   readonly explanation?: string;
   /** The controls of the scenario's file that apply to the cases that ran. */
   readonly controls?: readonly RunControl[];
@@ -333,6 +334,8 @@ export interface RunCapacity extends CapacityAnswer {
   readonly throttledShare: number;
   /** Dollars per month in the table's own mode. Absent if the workload cannot be planned. */
   readonly monthlyCost?: number;
+  /** Sentences about what `monthlyCost` leaves out, such as the growth of the table. */
+  readonly costWarnings?: readonly string[];
   /** True if `--max-throttled` or `--max-cost` was exceeded. */
   readonly missesTargets: boolean;
   /** The case that has the table. Absent if this answers the scenario's own question. */

@@ -10,6 +10,7 @@ import { getCaseLabel, getCheckLabel } from "../results/lead.ts";
 import type { SimulatedCase } from "../results/run-inputs.ts";
 import type { CaseResult, PropertyResult, RunResult } from "../results/run-result.ts";
 import type { CaseSample, SampleCell, SampleMeasure } from "../results/study-result.ts";
+import { isOwnExpectation } from "../results/verdict.ts";
 import { listFindings, toSampleMeasure } from "./findings.ts";
 import { sampleCells } from "./study-cells.ts";
 
@@ -76,7 +77,7 @@ export function sampleCase(result: CaseResult, setup?: SimulatedCase): CaseSampl
   const faults = setup && summarizeFaults(result.faults);
   const examined = examineCase(result);
   const findings = listFindings(result, facts, examined);
-  const expected = properties.filter((each) => each.expectation && each.name !== "serves-requests");
+  const expected = properties.filter(isOwnExpectation);
   const expectation = (["broken", "unknown", "holds"] as const).find((worst) =>
     expected.some((each) => each.expectation === worst),
   );

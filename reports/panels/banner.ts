@@ -1,17 +1,15 @@
-import { listCaseAnswers } from "../../properties/outcome/case-answers.ts";
 import { describeVerdict, explainVerdict } from "../../properties/outcome/expectations.ts";
 import { findHeadlineIncident } from "../../properties/outcome/incidents.ts";
 import {
   describeOutcome,
   formatDetail,
-  formatHeadline,
-  nameCapacityAnswer,
+  formatFindings,
   opensWithCapacity,
 } from "../../properties/outcome/outcome.ts";
 import { describeLesson } from "../../properties/outcome/run-summary.ts";
 import { describeUncheckedInRun } from "../../properties/outcome/unchecked-expectations.ts";
 import { listAuthoredNotes } from "../../properties/results/authored-notes.ts";
-import { getExplanation } from "../../properties/results/capacity-result.ts";
+import { getAnswerWord, getExplanation } from "../../properties/results/capacity-result.ts";
 import { selectLeadCases } from "../../properties/results/lead.ts";
 import type { RecordedInputs } from "../../properties/results/run-inputs.ts";
 import type { RunResult } from "../../properties/results/run-result.ts";
@@ -19,7 +17,6 @@ import { countText, instantText, lengthText } from "../../sim/parts/text/number-
 import { formatReportCommand } from "../layout/inputs-panel.ts";
 import type { PageAnswer } from "../layout/page-header.ts";
 import { type ResultSummary, renderSummary } from "../layout/result-summary.ts";
-import { capitalizeFirst } from "../layout/verdict-badge.ts";
 import { toNote } from "../summary/layout.ts";
 import { listRunExpectations } from "../summary/run-expectations.ts";
 import { createRunLayout } from "../summary/run-layout.ts";
@@ -51,9 +48,10 @@ export function summarizeRun(result: RunResult, inputs?: RecordedInputs): Result
   const tables = [inputs?.tableLines ?? []];
   const layout = createRunLayout(result, { isPage: true, showsPrice, tables });
   const answer = describeRunAnswer(result, true);
-  if (answer.tone !== "bad" || !layout.caseAnswers?.length) return { layout, answer };
-  // Harm to data displaces the other findings from a case's short answer, so a note has them.
-  const lines = [...(layout.lines ?? []), toNote(formatHeadline(describeOutcome(result)))];
+  if (!layout.caseAnswers?.length || (answer.tone !== "bad" && result.cases.length > 1))
+    return { layout, answer };
+  // Without a table of cases, or after harm to data, only the outcome has all findings.
+  const lines = [...(layout.lines ?? []), toNote(formatFindings(describeOutcome(result)))];
   return { layout: { ...layout, lines }, answer };
 }
 
@@ -93,12 +91,10 @@ export function describeRunAnswer(result: RunResult, hasTables = false): PageAns
     capacity ? getExplanation(capacity) : result.explanation,
     ...(hasTables ? [] : listAuthoredNotes(result)),
     checks,
-    !capacity &&
-      !(hasTables && listCaseAnswers(result).length > 0) &&
-      result.capacity &&
-      `${capitalizeFirst(nameCapacityAnswer(result))}: ${result.capacity.sentence}`,
+    !capacity && !hasTables && result.capacity && getExplanation(result.capacity),
   ];
-  return { tone, label, verdict, suffix, details };
+  const word = capacity ? `${getAnswerWord(capacity)}. ` : "";
+  return { tone, label: word + label, verdict, suffix, details };
 }
 
 /** Renders the command that reproduces the run and, after a failure, commands to debug it. */

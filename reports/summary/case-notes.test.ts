@@ -47,7 +47,7 @@ test("each case has a row with the scenario's key metrics", (t) => {
 });
 
 test("a loss is noted below the table, whatever its columns are", (t) => {
-  t.deepEqual(listCaseNotes(createResult(["hot", "colder"], ["refusalsEach"])), [
+  t.deepEqual(listCaseNotes(createResult(["hot", "colder"], ["refusalsEach"]), false), [
     ["note", "✖ hot: 2 writes lost"],
   ]);
 });
@@ -61,7 +61,7 @@ test("every case's outage has its cause, without a symbol, and equal causes shar
     return { ...each, facts: { writes, outage: { causes, ...period } } };
   });
   t.deepEqual(
-    listCaseNotes({ ...result, cases }).map((line) => line.join(" ").replace(/\s/g, " ")),
+    listCaseNotes({ ...result, cases }, false).map((line) => line.join(" ").replace(/\s/g, " ")),
     [
       "cause one; two: 3 s of waiting for a majority of the replicas",
       "cause three: 3 s of waiting for the lock service",

@@ -5,13 +5,13 @@ import { examineCase } from "../../properties/outcome/case-outcome.ts";
 import { listWarnings } from "../../properties/outcome/case-warnings.ts";
 import {
   countFailures,
+  describeOutageScope,
   describeOutages,
   describePhases,
   describeReadOutage,
   describeUnsent,
-  formatOutageLength,
 } from "../../properties/outcome/fact-text.ts";
-import { formatProblem } from "../../properties/outcome/findings.ts";
+import { formatProblem, nameProblem } from "../../properties/outcome/findings.ts";
 import {
   describeAssumedDelay,
   findAssumedDelay,
@@ -21,6 +21,7 @@ import { findEarlyStop, toneSymbols } from "../../properties/outcome/outcome.ts"
 import { describeThrottlingCauses } from "../../properties/outcome/throttling-text.ts";
 import { listTopologyRows } from "../../properties/outcome/topology-text.ts";
 import { listAuthoredNotes } from "../../properties/results/authored-notes.ts";
+import { getExplanation } from "../../properties/results/capacity-result.ts";
 import { getCaseLabel } from "../../properties/results/lead.ts";
 import type { RunResult } from "../../properties/results/run-result.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
@@ -43,17 +44,24 @@ const noteRanks = {
 /**
  * Lists each case's losses, wrong results and stale reads with their causes, the causes of its
  * outage, and the outages that the table does not show. Cases with the same finding share a line.
+ *
+ * @param hasAnswers each case has its own answer, which states its worst finding
  */
-export function listCaseNotes(result: RunResult, omitsTopology = false): readonly LabeledLine[] {
+export function listCaseNotes(
+  result: RunResult,
+  hasAnswers: boolean,
+  omitsTopology = false,
+): readonly LabeledLine[] {
   const { cases, lead } = result;
   const hasColumn = (metric: string) => !lead?.metrics?.length || lead.metrics.includes(metric);
   const notes = new Map<string, { kind: LabeledLine[0]; rank: number; labels: string[] }>();
   for (const each of cases) {
+    const { problems, stated } = examineCase(each);
     const add = (text: string, rank: number, kind: LabeledLine[0] = "note"): void => {
+      if (hasAnswers && text === stated[0]?.text) return;
       if (!notes.has(text)) notes.set(text, { kind, rank, labels: [] });
       notes.get(text)!.labels.push(getCaseLabel(result, each));
     };
-    const { problems } = examineCase(each);
     const { facts } = each;
     // Without retries, the column of throttled attempts already gives the share of requests.
     const isThrottlingShown =
@@ -73,7 +81,11 @@ export function listCaseNotes(result: RunResult, omitsTopology = false): readonl
       if (cause === undefined) continue;
       const rank = tone === "bad" ? noteRanks.severeProblem : noteRanks.mildProblem;
       if (failure === "failed" && hasColumn("requestsServed")) add(cause, rank);
-      else add(formatProblem(problem), rank, failure === "failed" ? "note" : "cause");
+      else {
+        // A scenario's own table may lack the figure of a lesser problem.
+        const text = hasAnswers || tone === "bad" ? nameProblem(problem) : problem.text;
+        add(formatProblem({ text, cause }), rank, failure === "failed" ? "note" : "cause");
+      }
     }
     const unexplained = shown.filter(({ cause }) => cause === undefined).map(formatProblem);
     if (unexplained.length > 0) add(unexplained.join(", "), noteRanks.severeProblem);
@@ -93,14 +105,8 @@ export function listCaseNotes(result: RunResult, omitsTopology = false): readonl
     const phases = explained && describePhases(explained);
     const isPartial = facts.outage?.partitions || facts.outage?.isPartial;
     if (outage && phases) {
-      const isShown = hasColumn("longestOutage") && facts.outage && !isPartial;
-      // Sides and zones have outages of their own, which the cause does not cover.
-      const subject =
-        facts.sides || (facts.outage && facts.localOutage)
-          ? `${outage}; the outage of ${formatOutageLength(explained)} consisted of `
-          : isShown
-            ? ""
-            : `${outage}: `;
+      const isShown = (hasAnswers || hasColumn("longestOutage")) && facts.outage && !isPartial;
+      const subject = isShown ? describeOutageScope(facts) : `${outage}: `;
       add(subject + phases, noteRanks.explainedOutage, "cause");
     } else if (outage && explainsCase && isPartial) add(outage, noteRanks.failures);
     const readOutage =
@@ -124,17 +130,17 @@ export function listCaseNotes(result: RunResult, omitsTopology = false): readonl
     });
 }
 
-/** A case's row has only the gist of its capacity answer, which is not enough if that is unknown. */
+/** A case's answer has only the gist of what its table sustains, and not why that is unknown. */
 export function listCapacityNotes(result: RunResult, hasAll: boolean): readonly LabeledLine[] {
   const explained = result.cases.filter(
-    ({ capacity }) => capacity && (hasAll || capacity.isUnknown),
+    ({ capacity, facts }) => capacity && (hasAll || facts.hasUnknownCapacity),
   );
   return Array.from(
-    groupBy(explained, ({ capacity }) => capacity!.sentence),
-    ([sentence, same]) => [
-      "note",
-      `capacity answer (${same.map((each) => getCaseLabel(result, each)).join("; ")}): ${sentence}`,
-    ],
+    groupBy(explained, ({ capacity }) => getExplanation(capacity!)),
+    ([text, same]) => {
+      const labels = same.map((each) => getCaseLabel(result, each)).join("; ");
+      return ["note", result.cases.length > 1 ? `${labels}: ${text}` : text];
+    },
   );
 }
 

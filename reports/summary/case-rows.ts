@@ -15,6 +15,7 @@ import { describeFaults } from "../../properties/outcome/cause-text.ts";
 import { notLinearizable } from "../../properties/outcome/consistency.ts";
 import {
   describeDeniedRetries,
+  describeOutageScope,
   describeOutages,
   describeOwnWriteConflicts,
   describePhases,
@@ -24,17 +25,12 @@ import {
 import { listFindingRows } from "../../properties/outcome/finding-rows.ts";
 import { capitalize, lowerFirst } from "../../properties/outcome/findings.ts";
 import { describeRecurrences } from "../../properties/outcome/incidents.ts";
-import {
-  findEarlyStop,
-  findHeadlineAnswer,
-  type OutcomeEntry,
-} from "../../properties/outcome/outcome.ts";
+import { findEarlyStop, type OutcomeEntry } from "../../properties/outcome/outcome.ts";
 import type { CaseFacts, LeadershipFacts } from "../../properties/results/case-facts.ts";
 import type { OutageFacts } from "../../properties/results/incident.ts";
-import { getCaseLabel } from "../../properties/results/lead.ts";
-import type { Measures } from "../../properties/results/measure.ts";
+import type { Measure, Measures } from "../../properties/results/measure.ts";
 import type { CaseResult, RunResult } from "../../properties/results/run-result.ts";
-import { countOf, countText, lengthText } from "../../sim/parts/text/number-text.ts";
+import { countOf, countText, dollarText, lengthText } from "../../sim/parts/text/number-text.ts";
 import { type Field, type LabeledLine, labelFirst } from "./layout.ts";
 
 /** These findings qualify the whole result, so they become notes. */
@@ -72,14 +68,9 @@ export function listCaseRows(
   );
   const showsRepairs =
     isVerbose || named.some((name) => findMetricRecord(name)?.topic === "repairs");
-  // A scenario's own answer says what it simulates, but the name of a file does not.
-  const needsName =
-    result.descriptionHash !== undefined &&
-    result.subject === undefined &&
-    !findHeadlineAnswer(result);
   return [
-    ...(needsName ? [["system", getCaseLabel(result, onlyCase)] as const] : []),
     ...listAvailability(onlyCase, facts, isVerbose),
+    ...labelFirst("later", facts.laterFailure ? [facts.laterFailure] : []),
     ...listFindingRows(onlyCase, showsRepairs ? noteRows : [...noteRows, "replacement"]),
     ...listStreamProgress(metrics, facts),
     ...checkRows,
@@ -87,9 +78,7 @@ export function listCaseRows(
       (text, index): Field => [index === 0 ? "incidents" : "", text],
     ),
     ...listLatencies(metrics),
-    ...(price
-      ? [["cost", `${measureText(price)} per million requests in on-demand mode`] as const]
-      : []),
+    ...labelFirst("cost", listCosts(onlyCase, price)),
     ...scenarioMetrics.map(
       (name): Field => [
         getMetricLabel(name, result.lead, [onlyCase]),
@@ -99,6 +88,12 @@ export function listCaseRows(
   ];
 }
 
+const listCosts = ({ capacity }: CaseResult, price: Measure | undefined): readonly string[] => [
+  ...(capacity?.monthlyCost === undefined ? [] : [`${dollarText(capacity.monthlyCost)} per month`]),
+  ...(price ? [`${measureText(price)} per million requests in on-demand mode`] : []),
+  ...(capacity?.costWarnings ?? []),
+];
+
 /** Lists the cause of the outage, and the notes below the table. */
 export function listCaseLines(result: CaseResult): readonly LabeledLine[] {
   if (findEarlyStop(result)) return [];
@@ -106,7 +101,6 @@ export function listCaseLines(result: CaseResult): readonly LabeledLine[] {
   const { requests, outage = facts.localOutage, sdkVersions = [] } = facts;
   const phases =
     outage && (describePhases(outage) ?? (outage.causes && describeTestedCause(result, outage)));
-  const scope = facts.localOutage && facts.outage ? "for all clients: " : "";
   const notes = [
     requests && describeDeniedRetries(requests),
     requests && describeOwnWriteConflicts(requests),
@@ -114,7 +108,7 @@ export function listCaseLines(result: CaseResult): readonly LabeledLine[] {
     ...sdkVersions,
   ].filter((text) => text !== undefined);
   return [
-    ...(phases ? [["cause", scope + phases] as const] : []),
+    ...(phases ? [["cause", describeOutageScope(facts) + phases] as const] : []),
     ...notes.map((text) => ["note", text] as const),
   ];
 }

@@ -2,17 +2,13 @@ import test from "ava";
 import { createResult, plainPaint } from "../../cli/commands/run/sample-result.test-helper.ts";
 import { collapseSpaces } from "../../cli/commands/run/stored-run.test-helper.ts";
 import { renderTable } from "../../cli/terminal/layout.ts";
+import { countChecks } from "../../properties/outcome/check-counts.ts";
 import type { CaseResult, PropertyResult } from "../../properties/results/run-result.ts";
 import { simulate } from "../../scenarios/engine/testing/simulate.ts";
 import { parseScenario } from "../../scenarios/scenario-file/scenario-file.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
 import { createSampleCheck } from "../test/sample/case.ts";
-import {
-  describeLateRecovery,
-  formatReason,
-  listFailedChecks,
-  summarizeChecks,
-} from "./check-summary.ts";
+import { describeLateRecovery, formatReason, listFailedChecks } from "./check-summary.ts";
 
 const createCheck = (name: string, rest: Partial<PropertyResult> = {}): PropertyResult =>
   createSampleCheck(name, "history", `The statement of ${name}.`, {
@@ -30,17 +26,14 @@ const render = (...cases: Partial<CaseResult>[]): string =>
   renderTable({ failedChecks: listFailedChecks(createResult(...cases)) }, plainPaint, 100);
 
 test("the summary counts each check of each case once", (t) => {
-  t.is(
-    summarizeChecks(createResult({ properties: [passed] })),
-    "1 check passed, none skipped. Details: --verbose",
-  );
+  t.is(countChecks(createResult({ properties: [passed] })), "1 check passed, none skipped.");
   const cases = [
     { properties: [passed, predicted, undecided] },
     { properties: [passed, failed, survived] },
   ];
   t.regex(
-    summarizeChecks(createResult(...cases)),
-    /^2 checks passed, 1 failed as predicted \("predicted"\), 1 failed unexpectedly, 2 are inconclusive,/,
+    countChecks(createResult(...cases), true),
+    /^2 checks passed, 1 failed as predicted \("predicted"\), 1 failed unexpectedly, 2 unknown,/,
   );
 });
 
@@ -60,11 +53,12 @@ test("skipped checks are counted by cause, except a durability check whose loss 
     { name: "queries-are-correct", cause: "nothing-to-check", reason: "" },
   ];
   const summarize = (checked: number): string =>
-    summarizeChecks(
+    countChecks(
       createResult({
         evidence: { skipped } as unknown as NonNullable<CaseResult["evidence"]>,
         facts: { writes: { acknowledged: 10, checked, losses: [] } },
       }),
+      true,
     );
   t.regex(summarize(9), /3 skipped \(2 not guaranteed here, 1 had nothing to check\)\./);
   t.regex(summarize(10), /2 skipped \(1 not guaranteed here, 1 had nothing to check\)\./);
@@ -102,7 +96,7 @@ workload: { rate: 300/s, writes: 100%, keys: 5000 }
 settings: { antiEntropyInterval: 60min }
 faults: [{ at: 2s, wipe: follower, for: 500ms }]
 duration: 3s`);
-  const summary = summarizeChecks(simulate(scenario, { seed: 2 }));
+  const summary = countChecks(simulate(scenario, { seed: 2 }), true);
   t.regex(summary, /with a recovery that may take too long/);
   t.notRegex(summary, /history/);
 });

@@ -7,7 +7,7 @@ import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { countOf } from "../../sim/parts/text/number-text.ts";
 import type { ExpectationRow } from "./layout.ts";
 
-export const resultWords = { holds: "met", broken: "failed", unknown: "undecided" };
+export const resultWords = { holds: "met", broken: "failed", unknown: "unknown" };
 
 export const listExpectationColumns = (rows: readonly ExpectationRow[]) =>
   (["expectation", "limit", "measured", "result"] as const).filter((column) =>
@@ -23,7 +23,7 @@ export function countExpectations(all: readonly ExpectationRow[]): string | unde
   );
   const { length } = worst ? rows.filter(({ verdict }) => verdict === worst) : rows;
   const verb = length === 1 ? "was" : "were";
-  const result = worst === "broken" ? "failed" : `${verb} ${worst ? "undecided" : "met"}`;
+  const result = worst === "broken" ? "failed" : `${verb} ${worst ? "unknown" : "met"}`;
   const subject =
     rows.length === 1 ? "The expectation" : `${length} of ${countOf(rows.length, "expectation")}`;
   const hasViolation = all.some((row) => row.isGuarantee && row.verdict === "broken");
@@ -62,7 +62,7 @@ export function createExpectationRow(
 }
 
 function describeResult({ verdict, expected, notGuaranteed, limit }: PropertyResult): string {
-  if (verdict === "unknown") return "undecided";
+  if (verdict === "unknown") return "unknown";
   if (expected === "broken")
     return verdict === "broken" ? "failed as predicted" : "passed unexpectedly";
   if (verdict === "broken") return "failed";

@@ -4,30 +4,27 @@ import { describeAssumption, describeStanding } from "../../properties/outcome/s
 import { getCaseLabel, getCheckLabel } from "../../properties/results/lead.ts";
 import { listCaseChecks } from "../../properties/results/limit-results.ts";
 import type { CaseResult, PropertyResult, RunResult } from "../../properties/results/run-result.ts";
+import { isOwnExpectation } from "../../properties/results/verdict.ts";
 import { createExpectationRow, explainMeasuredValue } from "./expectation-rows.ts";
 import type { ExpectationRow, LabeledLine } from "./layout.ts";
 
-type CheckedRun = Pick<RunResult, "verdict" | "cases" | "limits" | "lead">;
-
-/** Every file has the check "serves-requests", which its author did not write. */
-const isOwn = ({ expectation, name }: PropertyResult): boolean =>
-  expectation !== undefined && name !== "serves-requests";
+type CheckedRun = Pick<RunResult, "verdict" | "cases" | "limits" | "lead" | "sentence">;
 
 /** A failed guarantee gets a row too, so that the table of a failed run never shows only passes. */
 const listChecks = (run: CheckedRun, each: CaseResult): readonly PropertyResult[] =>
   listCaseChecks(run, each).filter(
-    (it) => isOwn(it) || (it.expected === "holds" && it.verdict === "broken"),
+    (it) => isOwnExpectation(it) || (it.expected === "holds" && it.verdict === "broken"),
   );
 
 /** True if the table and its notes have all that the check found. */
 export const isExplainedByRow = (check: PropertyResult): boolean =>
-  isOwn(check) && (check.limit !== undefined || check.verdict === "unknown");
+  isOwnExpectation(check) && (check.limit !== undefined || check.verdict === "unknown");
 
 /** The terminal omits the table of a run that holds, unless the run has limits for CI. */
 const hasTable = ({ verdict, cases, limits }: CheckedRun, showsMet: boolean): boolean =>
   limits !== undefined ||
   ((showsMet || verdict !== "holds") &&
-    cases.some((it) => it.properties.some(isOwn) || it.evidence?.unchecked));
+    cases.some((it) => it.properties.some(isOwnExpectation) || it.evidence?.unchecked));
 
 const formatPrefix = (run: CheckedRun, each: CaseResult): string =>
   run.cases.length > 1 ? `${getCaseLabel(run, each)}: ` : "";
@@ -43,7 +40,7 @@ function listRows(run: CheckedRun, each: CaseResult): readonly ExpectationRow[] 
   const unchecked = each.evidence?.unchecked ?? [];
   const checked = listChecks(run, each).map((check): ExpectationRow => {
     const row = createExpectationRow(check, each, getCheckLabel(check, run.lead), group);
-    return { ...row, isGuarantee: !isOwn(check) };
+    return { ...row, isGuarantee: !isOwnExpectation(check) };
   });
   const skipped = unchecked.map(
     ({ label, scope, isOmitted }): ExpectationRow => ({
@@ -56,7 +53,7 @@ function listRows(run: CheckedRun, each: CaseResult): readonly ExpectationRow[] 
   return [...checked, ...skipped];
 }
 
-/** The `verdict:` line already says why an expectation was not checked. */
+/** The `verdict:` line already says why an expectation was not checked, and why the first is unknown. */
 export function listExpectationNotes(run: CheckedRun): readonly LabeledLine[] {
   if (!hasTable(run, false)) return [];
   const notes = run.cases.flatMap((each) =>
@@ -64,7 +61,10 @@ export function listExpectationNotes(run: CheckedRun): readonly LabeledLine[] {
       .filter(isExplainedByRow)
       .flatMap((check) => {
         const subject = `${formatPrefix(run, each)}${check.limit?.subject ?? getCheckLabel(check, run.lead)}`;
-        if (check.verdict === "unknown") return `${subject} is undecided: ${check.reason}`;
+        if (check.verdict === "unknown")
+          return run.sentence.includes(check.reason)
+            ? []
+            : `${subject} is unknown: ${check.reason}`;
         const assumption = describeAssumption(check, each);
         if (assumption) return `${subject}: ${assumption}`;
         const causes = explainMeasuredValue(check, each, formatPrefix(run, each));

@@ -1,7 +1,9 @@
 /** The layout of a run below its question, up to the tally of its checks. */
 
 import { listCaseAnswers } from "../../properties/outcome/case-answers.ts";
+import { countChecks } from "../../properties/outcome/check-counts.ts";
 import { isLesson } from "../../properties/outcome/expectations.ts";
+import { opensWithCapacity } from "../../properties/outcome/outcome.ts";
 import { createCaseTable, createRunScorecard } from "../../properties/outcome/run-scorecard.ts";
 import { describeUniform } from "../../properties/outcome/scorecard.ts";
 import { formatRunSetup } from "../../properties/outcome/setup-line.ts";
@@ -9,7 +11,7 @@ import type { RunResult } from "../../properties/results/run-result.ts";
 import { addBars } from "./bars.ts";
 import { listCapacityNotes, listCaseNotes, listRunNotes } from "./case-notes.ts";
 import { listCaseLines, listCaseRows } from "./case-rows.ts";
-import { listFailedChecks, summarizeChecks } from "./check-summary.ts";
+import { listFailedChecks } from "./check-summary.ts";
 import { createConsumerTable, isAboutStream } from "./consumer-table.ts";
 import { listSetupLine, type ResultLayout, type ResultTable, toNote } from "./layout.ts";
 import { isExplainedByRow, listExpectationNotes, listRunExpectations } from "./run-expectations.ts";
@@ -60,11 +62,13 @@ export function createRunLayout<Block = never>(
     lines: [
       ...listSetupLine(formatRunSetup(result, isVerbose ? "full" : "usual")),
       ...listRunNotes(result),
-      ...(scorecard ? listCaseNotes(result, options.omitsTopology) : listCaseLines(first)),
+      ...(scorecard
+        ? listCaseNotes(result, caseAnswers.length > 0, options.omitsTopology)
+        : listCaseLines(first)),
       ...[...(scorecard?.notes ?? []), ...findings, ...notes].map(toNote),
-      ...(caseAnswers.length > 0 ? listCapacityNotes(result, isPage || isVerbose) : []),
+      ...(opensWithCapacity(result) ? [] : listCapacityNotes(result, isPage || isVerbose)),
       ...listExpectationNotes(result),
     ],
-    hints: [summarizeChecks(result, isPage ? "" : undefined)],
+    hints: isPage || isVerbose ? [countChecks(result, true)] : [],
   };
 }

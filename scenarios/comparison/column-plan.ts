@@ -6,6 +6,7 @@ import { findEarlyStop } from "../../properties/outcome/case-outcome.ts";
 import type { ComparedSystem, ControlRun } from "../../properties/results/comparison.ts";
 import { getCheckLabel } from "../../properties/results/lead.ts";
 import type { CaseResult, RunResult } from "../../properties/results/run-result.ts";
+import { isImplicit } from "../../properties/results/verdict.ts";
 import { countOf } from "../../sim/parts/text/number-text.ts";
 import { type CasePlan, type Progress, performPlan, planRun } from "../engine/run.ts";
 import { expectationVerdict } from "../engine/runner/evaluate/case-verdict.ts";
@@ -111,7 +112,7 @@ const listViolated = (column: { linearizable: Checked; checks: readonly Checked[
 /** Only invariants are meaningful for a workload that the system cannot run. */
 function voidChecks(result: CaseResult, { expect }: Case, reason: string): void {
   const isOwn = (name: string) =>
-    name !== "serves-requests" && expect.some(({ property }) => property.name === name);
+    !isImplicit({ name }) && expect.some(({ property }) => property.name === name);
   const undecided = { verdict: "unknown", expectation: "unknown", reason } as const;
   replaceChecks(
     result,
@@ -137,9 +138,7 @@ function toColumn(
   const { properties, fingerprint } = result;
   const isExpected = (check: string) => own!.expect.some(({ property }) => property.name === check);
   const expectations = properties
-    .filter(
-      (it) => isExpected(it.name) && (it.name !== "serves-requests" || it.verdict !== "holds"),
-    )
+    .filter((it) => isExpected(it.name) && (!isImplicit(it) || it.verdict !== "holds"))
     .map((it) => ({
       ...{ name: it.name, verdict: expectationVerdict(it), reason: it.reason },
       label: getCheckLabel(it) + (it.expected === "broken" ? " is violated" : ""),

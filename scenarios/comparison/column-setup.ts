@@ -1,12 +1,14 @@
 /** Describes what a column ran, and what a reader must know about its result. */
 
 import { findFaultTargets } from "../../properties/generators/fault-targets.ts";
+import { lowerFirst } from "../../properties/outcome/findings.ts";
 import { describeIdenticalRun } from "../../properties/outcome/identical-runs.ts";
 import {
   describeAssumedSettings,
   findAssumedDelay,
   lagSubjects,
 } from "../../properties/outcome/lag-text.ts";
+import { getExplanation, isNo } from "../../properties/results/capacity-result.ts";
 import type { ComparedSetup } from "../../properties/results/comparison.ts";
 import type { CaseResult } from "../../properties/results/run-result.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
@@ -62,10 +64,10 @@ export function describeColumnSetup(
 export function listResultNotes(result: CaseResult): readonly string[] {
   const { facts, properties, identicalTo, capacity } = result;
   const lateBy = Math.max(...properties.map((each) => each.lateBy ?? 0));
-  const isShort = capacity && !capacity.isYes;
+  const isShort = capacity && (isNo(capacity) || facts.hasUnknownCapacity);
   return [
     ...(facts.sdkVersions ?? []).map((versions) => `its clients use ${versions}`),
-    ...(isShort ? [`capacity answer: ${capacity.sentence.slice(0, -1)}`] : []),
+    ...(isShort ? [lowerFirst(getExplanation(capacity)).slice(0, -1)] : []),
     ...(facts.faultEffects ?? []).flatMap((each) => (each.reason ? describeUnusedFault(each) : [])),
     ...(lateBy > 0 ? [`it recovered ${lengthText(lateBy)} later than estimated`] : []),
     ...lagSubjects.flatMap(([kind, subject]) => {

@@ -22,6 +22,7 @@ import { chooseDeadline } from "./runner/evaluate/availability-metrics.ts";
 import { markChangedKeys } from "./runner/evaluate/case-changes.ts";
 import { describeCaseInputs } from "./runner/evaluate/case-inputs.ts";
 import { markIdenticalCases } from "./runner/evaluate/identical-cases.ts";
+import { answerRun } from "./runner/evaluate/run-answer.ts";
 import { evaluateCapacity } from "./runner/evaluate/run-capacity.ts";
 import { addCapacity } from "./runner/evaluate/run-limits.ts";
 import { describeRunSetup } from "./runner/evaluate/run-setup.ts";
@@ -263,8 +264,9 @@ export function planRun(
       const controls = listRunControls(scenario.file?.controls, configured);
       const added = { ...(setup && { setup }), ...(controls[0] && { controls }) };
       const source = [result.source, ...probePlacements(scenario, probeLimit)].join("; ");
+      const checked = addCapacity({ ...result, source, ...added }, answers, options);
       const recording = {
-        result: addCapacity({ ...result, source, ...added }, answers, options),
+        result: skipsMetrics ? checked : answerRun(scenario, checked, input),
         cases: runs.map((run) => run.recording),
       };
       return {

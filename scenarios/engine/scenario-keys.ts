@@ -133,7 +133,6 @@ export const scenarioKeys = {
   drawBudget: false,
   hasEarlyFinalReads: false,
   endsAfterFinalReads: false,
-  skippedControlRuns: false,
   keepsIdenticalCases: false,
   extension: false,
   draws: false,

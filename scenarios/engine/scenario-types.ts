@@ -195,8 +195,6 @@ export interface Scenario {
   readonly hasEarlyFinalReads?: true;
   /** Set by `fuzz`: the run does not use the rest of `finalReads` once the reads have finished. */
   readonly endsAfterFinalReads?: boolean;
-  /** Set by `applySetupRule`: the number of control runs that it has removed. */
-  readonly skippedControlRuns?: number;
   /** Set by `--system`: a longer timeline that covers the failover, unless an option sets the times. */
   readonly extension?: Pick<Scenario, "faults" | "duration"> & { readonly note: string };
   /** Set by `compare`: identical cases are not merged. */

@@ -138,7 +138,7 @@ function renderText(
     tables: [...runNames.map((run) => createTable(results, run)), ...details],
     lines,
     hints: flags.verbose ? [] : ["Setups and published PACELC classifications: --verbose"],
-    closing: `${renderVerdictLine(results, columns, paint)}replay: ${printable(replay)}\n`,
+    closing: `${renderVerdictLine(results, paint)}replay: ${printable(replay)}\n`,
   };
   return renderLayout(layout, paint, width);
 }

@@ -1,6 +1,5 @@
 import { dirname, join } from "node:path";
 import { describeMovedInputs, shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
-import { describeNoFailure } from "../../../properties/outcome/expectations.ts";
 import type { ComparedSystem, Comparison } from "../../../properties/results/comparison.ts";
 import { wasPartitioned } from "../../../reports/comparison/cap-groups.ts";
 import {
@@ -140,7 +139,7 @@ function renderText(
     ],
     hints: verbose ? [] : [`${isGrouped ? "Outages" : "Metrics"} and setups: --verbose`],
     closing: [
-      renderVerdictLine(comparison, systems, paint),
+      renderVerdictLine(comparison, paint),
       formatReportLine(io, reportPath),
       `replay: ${printable(replay)}\n`,
     ].join(""),
@@ -148,17 +147,10 @@ function renderText(
   return renderLayout(layout, paint, width);
 }
 
-/** A plain pass needs no explanation. */
-export function renderVerdictLine(
+export const renderVerdictLine = (
   { verdict, sentence }: Pick<Comparison, "verdict" | "sentence">,
-  systems: readonly ComparedSystem[],
   paint: Paint,
-): string {
-  const plain = `${describeNoFailure(systems.flatMap(({ result }) => result ?? []))}.`;
-  return sentence === plain
-    ? `verdict: ${paint.verdict[verdict](verdict)}\n`
-    : renderVerdict(verdict, printable(sentence), paint);
-}
+): string => renderVerdict(verdict, printable(sentence), paint);
 
 export const renderColumnNotes = (
   systems: readonly ComparedSystem[],

@@ -1,4 +1,5 @@
 import type { UncheckedExpectation } from "../../../properties/results/verdict.ts";
+import { isImplicit } from "../../../properties/results/verdict.ts";
 import type { ExploreOptions } from "../../../scenarios/engine/model-checker/explore.ts";
 import {
   buildSmallGroup,
@@ -120,7 +121,7 @@ export function readExploration(scenario: Scenario, flags: ExploreFlags): Explor
 function describeUnchecked({ cases: [first, ...others] }: Scenario): string | undefined {
   if (others.some((each) => isRequiredCase(each))) return "only the first case was explored";
   const names = first!.expect
-    .filter(({ isRequired, property }) => isRequired && property.name !== "serves-requests")
+    .filter(({ isRequired, property }) => isRequired && !isImplicit(property))
     .map(({ property }) => property.label ?? property.name);
   return names.length === 0 ? undefined : `the search does not check "${names.join('", "')}"`;
 }

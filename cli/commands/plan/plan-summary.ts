@@ -60,11 +60,10 @@ export function renderAnswerLine(
   answer: CapacityAnswer,
   paint: Paint,
   warnings: readonly string[] = [],
-  name = "answer",
 ): string {
   const color = paint.verdict[answer.isYes ? "holds" : answer.isUnknown ? "unknown" : "broken"];
   return [
-    `${printable(name)}: ${color(paint.bold(`${getAnswerWord(answer)}.`))} ${printable(getExplanation(answer))}\n`,
+    `answer: ${color(paint.bold(`${getAnswerWord(answer)}.`))} ${printable(getExplanation(answer))}\n`,
     ...warnings.map((warning) => `${paint.bold("warning:")} ${printable(warning)}\n`),
   ].join("");
 }

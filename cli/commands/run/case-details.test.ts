@@ -3,7 +3,7 @@ import { sampleDrift } from "../../../reports/test/sample/recording.ts";
 import { memoryIo } from "../../memory-io.test-helper.ts";
 import { createPaint } from "../../terminal/terminal.ts";
 import { renderCaseDetails } from "./case-details.ts";
-import { verdictLine } from "./outcome-lines.ts";
+import { renderVerdictLine } from "./outcome-lines.ts";
 
 const plain = () => {
   const io = memoryIo({ directory: "/" });
@@ -74,5 +74,5 @@ test("a warning about input that the real system would reject is printed as text
 
 test("the verdict is one line regardless of the sentence's contents", (t) => {
   const result = { ...sampleDrift("holds").result, sentence: "key \u001b[2J\nwas lost" };
-  t.is(verdictLine(result, plain()), "verdict: broken — key [2J was lost\n");
+  t.is(renderVerdictLine(result, plain()), "verdict: broken — key [2J was lost\n");
 });

@@ -1,13 +1,10 @@
 /** The headline of a run in the terminal, which is the same as that of its report. */
 
-import { examineCase } from "../../../properties/outcome/case-outcome.ts";
 import { explainVerdict } from "../../../properties/outcome/expectations.ts";
 import {
   describeOutcome,
-  formatHeadline,
-  listTableProblems,
+  formatFindings,
   type OutcomeTone,
-  opensWithCapacity,
   toneColors,
   toneSymbols,
 } from "../../../properties/outcome/outcome.ts";
@@ -18,17 +15,12 @@ import { type Paint, renderVerdict } from "../../terminal/terminal.ts";
 export const paintOutcome = (tone: OutcomeTone, text: string, paint: Paint): string =>
   paint.verdict[toneColors[tone]](`${toneSymbols[tone]} ${printable(text)}`);
 
-/**
- * Renders a line such as "outcome: ✖ 892 writes lost". Returns an empty string if the label is only
- * the "Yes" or "No" with which the capacity answer starts.
- */
+/** Renders a line such as "outcome: ✖ 892 writes lost". */
 export function renderOutcomeLine(result: RunResult, paint: Paint): string {
   const outcome = describeOutcome(result);
-  const isCapacityOnly = opensWithCapacity(result);
-  if (isCapacityOnly && listTableProblems(examineCase(result.cases[0]!)).length === 0) return "";
-  return `outcome: ${paint.bold(paintOutcome(outcome.tone, formatHeadline(outcome), paint))}\n`;
+  return `outcome: ${paint.bold(paintOutcome(outcome.tone, formatFindings(outcome), paint))}\n`;
 }
 
-/** Renders a line such as "verdict: holds — No check failed.". */
-export const verdictLine = (result: RunResult, paint: Paint): string =>
-  renderVerdict(result.verdict, printable(explainVerdict(result)), paint);
+/** Renders a line such as "verdict: holds — 17 checks passed, none skipped.". */
+export const renderVerdictLine = (result: RunResult, paint: Paint, hint = ""): string =>
+  renderVerdict(result.verdict, printable(explainVerdict(result)) + hint, paint);

@@ -1,11 +1,11 @@
 /** The terminal output of `run A B C`. */
 
+import { countChecks } from "../../../properties/outcome/check-counts.ts";
 import { createBriefScorecard } from "../../../properties/outcome/run-scorecard.ts";
 import { listAnswerNotes, summarizeAnswer } from "../../../properties/outcome/run-summary.ts";
 import { formatRunSetup } from "../../../properties/outcome/setup-line.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
 import { listRunNotes } from "../../../reports/summary/case-notes.ts";
-import { summarizeChecks } from "../../../reports/summary/check-summary.ts";
 import { type LabeledLine, listSetupLine } from "../../../reports/summary/layout.ts";
 import {
   listExpectationNotes,
@@ -53,7 +53,7 @@ export function renderOverviewNotes(
   return [
     ...formatRequestedMetrics({ cases }, missing).map((field) => field.join(": ")),
     ...(verbose || results.some((each) => each.verdict !== "holds")
-      ? [summarizeChecks({ cases, limits: results.flatMap(({ limits = [] }) => limits) })]
+      ? [countChecks({ cases, limits: results.flatMap(({ limits = [] }) => limits) }, true)]
       : []),
     ...(results.some(({ controls }) => controls)
       ? [

@@ -6,12 +6,7 @@ import {
 } from "../../../properties/capacity/bill-text.ts";
 import { valueText } from "../../../properties/metrics/measure-text.ts";
 import { findMetricRecord, getMetricLabel } from "../../../properties/metrics/metric-labels.ts";
-import { listCaseAnswers } from "../../../properties/outcome/case-answers.ts";
-import {
-  describeOutcome,
-  nameCapacityAnswer,
-  opensWithCapacity,
-} from "../../../properties/outcome/outcome.ts";
+import { describeOutcome, opensWithCapacity } from "../../../properties/outcome/outcome.ts";
 import type { Bills, CaseBill } from "../../../properties/results/bills.ts";
 import { hasTargets } from "../../../properties/results/capacity-result.ts";
 import { applyDisplayNames } from "../../../properties/results/display-names.ts";
@@ -61,12 +56,11 @@ import {
   renderParagraph,
   table,
 } from "../../terminal/terminal.ts";
-import { renderAnswerLine } from "../plan/plan-summary.ts";
 import { addBaseline } from "./baseline.ts";
 import { renderCaseDetails } from "./case-details.ts";
 import type { RunControl } from "./case-tasks.ts";
 import { listInputs, renderQuestion, renderRunHeader } from "./header.ts";
-import { renderOutcomeLine, verdictLine } from "./outcome-lines.ts";
+import { renderOutcomeLine, renderVerdictLine } from "./outcome-lines.ts";
 import { toPlanOptions } from "./plan-options.ts";
 import { billRun, describeUnscannedBytes } from "./run-bill.ts";
 import type { RunRequest } from "./run-request.ts";
@@ -207,7 +201,6 @@ function renderDetails(
   const showsPrice = isAboutTable(request.scenario)
     ? result.figures?.includes("onDemandCostPerMillion") === true
     : (request.parameters.load ?? request.input) !== undefined;
-  const answer = opensWithCapacity(result) ? renderCapacityAnswer(result, paint) : "";
   const layout = createRunLayout<string>(result, {
     showsPrice,
     isVerbose: verbose,
@@ -216,12 +209,9 @@ function renderDetails(
     tables: [verbose ? [] : listInputs(request), ...costs.map(trimBlankLines)],
     notes: describeBugs(request, result),
   });
-  const text = answer + renderLayout(layout, paint, width);
+  const text = renderLayout(layout, paint, width);
   return verbose ? `${renderCaseDetails(result, paint, width)}\n${trimBlankLines(text)}` : text;
 }
-
-const renderCapacityAnswer = (result: RunResult, paint: Paint): string =>
-  result.capacity ? renderAnswerLine(result.capacity, paint, [], nameCapacityAnswer(result)) : "";
 
 const trimBlankLines = (text: string): string => text.replace(/^\n+|(?<=\n)\n+$/g, "");
 
@@ -275,12 +265,9 @@ function renderSummary(
   paint: Paint,
 ): string {
   const { flags, input } = request;
-  const isAnswered = opensWithCapacity(result) || listCaseAnswers(result).length > 0;
-  const answer = flags.quiet || !isAnswered ? renderCapacityAnswer(result, paint) : "";
   const outcome = renderOutcomeLine(result, paint);
-  // Unless it answers the scenario's question, the capacity answer is a detail of the outcome.
-  const isDetail = !flags.quiet && answer !== "" && result.capacity?.caseName !== undefined;
-  const verdict = (isDetail ? "" : answer) + verdictLine(result, paint);
+  const hasHint = result.verdict === "holds" && !flags.quiet && !flags.verbose;
+  const verdict = renderVerdictLine(result, paint, hasHint ? " Details: --verbose" : "");
   const metrics = [
     ...formatRequestedMetrics(result, readMetricNames(flags.metrics, result)),
     ...describeUnscannedBytes(request),
@@ -288,9 +275,11 @@ function renderSummary(
   if (flags.quiet) {
     const metricLines = metrics.length === 0 ? "" : renderFields(metrics, getOutputWidth(io.out));
     const replayLine = result.verdict === "holds" ? "" : `replay: ${printable(result.replay)}\n`;
-    // A user's answer without outcome clauses would otherwise not be printed at all.
-    const { answer: ownAnswer, isDemonstration } = request.scenario;
-    const text = ownAnswer && !isDemonstration && !result.subject && result.explanation;
+    // The outcome lacks a user's answer without outcome clauses, and the reason for an unknown one.
+    const isNeeded = opensWithCapacity(result)
+      ? result.capacity!.isUnknown
+      : !request.scenario.isDemonstration && !result.subject;
+    const text = isNeeded && result.explanation;
     const explanation = text ? renderParagraph(text, getOutputWidth(io.out)) : "";
     return `${explanation}${outcome}${metricLines}${replayLine}${verdict}`;
   }
@@ -321,7 +310,7 @@ function renderSummary(
   const controls = result.controls
     ? renderParagraph(formatControls(result.controls), getOutputWidth(io.out))
     : "";
-  return `${isDetail ? `${answer}\n` : ""}${fields}${controls}${report}${outcome}${verdict}replay: ${printable(result.replay)}\n`;
+  return `\n${fields}${controls}${report}${outcome}${verdict}replay: ${printable(result.replay)}\n`;
 }
 
 /**

@@ -24,7 +24,9 @@ export function warnAboutSize({
 }: RunRequest): string | undefined {
   let [requests, seconds, bytes] = [0, 0, 0];
   for (const { size } of previewCases(scenario, parameters.changes, input?.workload)) {
-    const events = Math.min(size.events, parameters.maxEvents ?? size.events);
+    // Workers wait for their responses, so only their lowest rate is known before the run.
+    const certain = size.events * (size.minRequests / size.requests || 1);
+    const events = Math.min(certain, parameters.maxEvents ?? certain);
     const share = events === 0 ? 0 : events / size.events;
     const sent = size.requests * share;
     const traceLines = flags.traceAll ? events : Math.min(events, maxTraceRecords);

@@ -1,6 +1,6 @@
 /** Oracles that run a file as one of several cases. */
 
-import { answerCase } from "../../../properties/outcome/case-answers.ts";
+import { listCaseAnswers } from "../../../properties/outcome/case-answers.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
 import type { FileData } from "./file-data.test-helper.ts";
 import type { Complaints, FileRun } from "./file-run.test-helper.ts";
@@ -70,7 +70,8 @@ export async function* checkCaseAnswers(run: FileRun): Complaints {
   const plan = await read("plan", together);
   for (const [at, { name }] of cases.entries()) {
     const result: RunResult = await read("run", alone[at]!);
-    const answer = answerCase(result.cases[0]!).text.replaceAll(/\s+/g, " ");
+    // A figure in which the two cases differ can follow.
+    const answer = listCaseAnswers(result)[0]!.text.replaceAll(/\s+/g, " ").slice(0, -1);
     if (![name, "every case"].some((row) => text.includes(` ${row} ${answer}`)))
       yield `another answer: alone, ${name} has "${answer}" ${printed.out}`;
     const planned = plan?.cases?.find((each: FileData) => each.name === name)?.answer;

@@ -6,7 +6,6 @@ import {
   lookUp,
 } from "../../../sim/parts/collections/ordered-map.ts";
 import { itemKey } from "../../../sim/parts/items/primary-key.ts";
-import { countText, shareText } from "../../../sim/parts/text/number-text.ts";
 import { globalAdmissionControl } from "../../../sim/systems/dynamodb/admission/global-admission-control.ts";
 import { controlPlane } from "../../../sim/systems/dynamodb/control-plane/control-plane.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
@@ -31,7 +30,6 @@ import {
 } from "../../contracts/fault-target-checks.ts";
 import type { World } from "../../contracts/property.ts";
 import type { Headline, Recorder, SystemChecks } from "../../contracts/system-checks.ts";
-import type { Measures } from "../../results/measure.ts";
 import type { TableFeature } from "../../results/metric-records/metric-scope.ts";
 import { measureBacklog } from "./background-work.ts";
 import { meter } from "./billing/meter.ts";
@@ -69,46 +67,7 @@ import { documentSize } from "./rules/document-size.ts";
 import { dynamodbTiming } from "./timing.ts";
 import * as pictures from "./visualization.ts";
 
-// How reports describe DynamoDB's transactions and batches.
-
-export const headline: Headline = {
-  marks: { "split-applied": "split" },
-  sentence: (metrics) =>
-    [describeTransactions, describeBatches].flatMap((describe) => describe(metrics)),
-};
-
-/**
- * For example, "40 batches, 37 items left unprocessed". Returns nothing if there were no batches.
- */
-function describeBatches({ batches, unprocessedItems }: Measures): readonly string[] {
-  if (batches === undefined) return [];
-  const left = unprocessedItems?.value ?? 0;
-  const items = left === 0 ? "nothing" : left === 1 ? "1 item" : `${countText(left)} items`;
-  return [`${countText(batches.value)} batches, ${items} left unprocessed`];
-}
-
-/**
- * Returns one clause per kind of transaction, such as "290 write transaction attempts, 3.6 times the
- * latency of single writes, none canceled by a conflict".
- */
-function describeTransactions(metrics: Measures): readonly string[] {
-  const kinds = [
-    ["transactWrites", "write transaction attempts", "transactWriteToPutLatencyRatio", "writes"],
-    ["transactGets", "read transaction attempts", "transactGetToGetLatencyRatio", "strong reads"],
-  ] as const;
-  return kinds.flatMap(([name, label, ratio, singles]) => {
-    const count = metrics[name];
-    if (count === undefined) return [];
-    const cancelled = metrics[`${name}CancelledShare`]?.value ?? 0;
-    const share = cancelled === 0 ? "none" : shareText(cancelled).replace("\u00a0", " ");
-    const latencyRatio = metrics[ratio]?.value;
-    const latencyText =
-      latencyRatio === undefined
-        ? ""
-        : `, ${latencyRatio.toFixed(1)} times the latency of single ${singles}`;
-    return [`${countText(count.value)} ${label}${latencyText}, ${share} canceled by a conflict`];
-  });
-}
+export const headline: Headline = { marks: { "split-applied": "split" } };
 
 type Partition = Pick<ReplicaState, "range" | "items">;
 

@@ -1,4 +1,3 @@
-import { counted } from "../../../sim/parts/text/counted.ts";
 import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import { proxy } from "../../../sim/systems/relational/proxy.ts";
 import { server } from "../../../sim/systems/relational/server.ts";
@@ -97,10 +96,7 @@ export const relationalChecks: SystemChecks = withEstimatedDeadlines({
     recordReplicaLag(loadEnds, permanent),
   ],
   copies: describeRelationalCopies,
-  headline: {
-    marks: { "out-of-transaction-numbers": "out of transaction IDs" },
-    sentence: ({ deadlocks }) => (deadlocks?.value ? [counted(deadlocks.value, "deadlock")] : []),
-  },
+  headline: { marks: { "out-of-transaction-numbers": "out of transaction IDs" } },
   faultTargets: {
     groups: {
       proxies: {

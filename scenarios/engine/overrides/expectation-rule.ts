@@ -1,5 +1,6 @@
 /** Decides which expectations apply to a changed scenario, for every command and library call. */
 
+import { isImplicit } from "../../../properties/results/verdict.ts";
 import type { Expectation } from "../expectation.ts";
 import type { Case } from "../scenario-types.ts";
 
@@ -22,8 +23,7 @@ export function decideExpectation(expectation: Expectation, change: Change): App
   const { property, isRequired, origin } = expectation;
   if (change === "none") return "required";
   // A limit describes the run with faults, but a baseline must serve requests too.
-  if (isRequired && (change !== "baseline" || property.name === "serves-requests"))
-    return "required";
+  if (isRequired && (change !== "baseline" || isImplicit(property))) return "required";
   if (origin === undefined && change === "setup") return "required";
   if (change === "system" || isPrediction(expectation)) return "skipped";
   return origin === undefined && change === "workload" ? "applies" : "if-guaranteed";

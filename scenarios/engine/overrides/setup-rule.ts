@@ -78,10 +78,5 @@ function markReplacedValues(scenario: Scenario): Scenario {
 function changeCases(scenario: Scenario, change: "setup" | "faults"): Scenario {
   const kept = omitControlRuns(scenario.cases, change);
   const cases = kept.length > 0 ? kept : scenario.cases;
-  const { skippedControlRuns = 0 } = scenario;
-  return {
-    ...scenario,
-    cases: cases.map((each) => modifyCase(each, change)),
-    skippedControlRuns: skippedControlRuns + scenario.cases.length - cases.length,
-  };
+  return { ...scenario, cases: cases.map((each) => modifyCase(each, change)) };
 }

@@ -1,22 +1,19 @@
-/** Combines the results of a run's cases into its verdict and answer. */
+/** Combines the results of a run's cases into its verdict. `answerRun` adds the sentences. */
 
 import type { RunRecording } from "../../../properties/results/run-result.ts";
 import { worstVerdict } from "../../../properties/results/verdict.ts";
 import { combineFingerprints } from "../../../sim/kernel/trace/fingerprint.ts";
-import { classifySetup } from "../overrides/setup-rule.ts";
 import type { Scenario } from "../scenario.ts";
-import { addCaseNotes } from "./evaluate/answer.ts";
 import { guardFaultEffects } from "./evaluate/fault-effects.ts";
 import { chooseLead } from "./evaluate/lead.ts";
 import { guardOmittedSystems } from "./evaluate/omitted-systems.ts";
-import { answerRun } from "./evaluate/run-answer.ts";
 import type { PrepareOptions } from "./prepare/prepare.ts";
 import type { CaseRun } from "./run-case.ts";
 import { tool, version } from "./version.ts";
 
 export function buildResult(
   scenario: Scenario,
-  { seed, changes, workload }: PrepareOptions,
+  { seed, changes }: PrepareOptions,
   configHash: string,
   runs: readonly CaseRun[],
 ): RunRecording["result"] {
@@ -25,9 +22,6 @@ export function buildResult(
   guardOmittedSystems(scenario, results[0]!);
   const lead = chooseLead(scenario, results);
   const verdict = worstVerdict(results.map((result) => result.verdict));
-  const isListed = workload === undefined && classifySetup(scenario, changes) !== "other";
-  if (isListed) addCaseNotes(scenario.answer, results);
-  const answer = answerRun(scenario, { verdict, ...(lead && { lead }), cases: results }, isListed);
   return {
     tool,
     version,
@@ -39,7 +33,7 @@ export function buildResult(
     ...(scenario.file?.hash && { descriptionHash: scenario.file.hash }),
     fingerprint: combineFingerprints(results.map(({ fingerprint }) => fingerprint)),
     verdict,
-    ...answer,
+    sentence: "",
     events: results.reduce((sum, { events }) => sum + events, 0),
     virtualTime: results.reduce((max, { virtualTime }) => Math.max(max, virtualTime), 0),
     replay: formatReplayCommand(scenario.name, seed, changes),

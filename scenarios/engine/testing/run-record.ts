@@ -8,6 +8,7 @@ import type { ExpectationSample } from "../../../properties/results/property-rep
 import type { PropertyResult, RunResult } from "../../../properties/results/run-result.ts";
 import type { CaseSample, SeedEvidence } from "../../../properties/results/study-result.ts";
 import type { ComparedValue } from "../../../properties/results/verdict.ts";
+import { isImplicit } from "../../../properties/results/verdict.ts";
 import { type DrawnValues, listDrawnValues } from "../../../properties/study/drawn-values.ts";
 import { sampleCases } from "../../../properties/study/sample.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
@@ -46,11 +47,8 @@ export function createRunRecord(run: RecordedRun): RunRecord {
 function sampleExpectations({ scenario, result }: RecordedRun, index: number): ExpectationSample[] {
   const own = result.cases[index]!;
   const { expect = [], column } = scenario.cases[index] ?? {};
-  // Every file has the check "serves-requests", which its author did not write.
   const isOwn = ({ name, expectation }: PropertyResult) =>
-    expectation
-      ? name !== "serves-requests"
-      : !column && expect.some((it) => it.property.name === name);
+    expectation ? !isImplicit({ name }) : !column && expect.some((it) => it.property.name === name);
   return own.properties
     .filter((it) => isOwn(it) || (it.expected === "holds" && it.verdict === "broken"))
     .map((check) => ({

@@ -6,6 +6,7 @@
 
 import { defineMetricCheck } from "../../../properties/contracts/property.ts";
 import { listUnserved, type UnservedGroup } from "../../../properties/outcome/unserved-text.ts";
+import { implicitCheckName } from "../../../properties/results/verdict.ts";
 import { toUserExpectation } from "../../engine/expectation.ts";
 import { createUndecided } from "../../engine/runner/evaluate/required-expectations.ts";
 import { type Case, type Expectation, holds } from "../../engine/scenario.ts";
@@ -57,7 +58,7 @@ function formatKey({ path, value }: Entry): string {
 }
 
 export const servesRequests = defineMetricCheck({
-  name: "serves-requests",
+  name: implicitCheckName,
   label: "serves requests",
   statement: "The system serves at least one request, unless the file expects failures.",
   source: "guard against a run that tests nothing",

@@ -1,5 +1,4 @@
 import test from "ava";
-import { relationalChecks } from "../../../properties/systems/relational/checks.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { networkPartition } from "../../../sim/faults/cut.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
@@ -103,9 +102,4 @@ test("settings that Patroni would treat differently get a warning", (t) => {
   t.regex(warn({ engine: "mysql", synchronous_mode: "true" }), /semisynchronous/);
   t.is(warn({ synchronous_mode: "true" }), "");
   t.is(warn({ ttl: "30", synchronous_mode: "true", synchronous_mode_strict: "true" }), "");
-});
-
-test("summaries use the usual terms", (t) => {
-  const deadlocks = { value: 1, unit: "count" } as const;
-  t.deepEqual(relationalChecks.headline?.sentence?.({ deadlocks }), ["1 deadlock"]);
 });

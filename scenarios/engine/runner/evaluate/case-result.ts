@@ -39,7 +39,6 @@ import { createOutageScopes, listNetworkSides } from "./outage-scopes.ts";
 import { listOverdueFindings } from "./overdue-findings.ts";
 import { listPacketLossWarnings } from "./packet-loss-warning.ts";
 import { countMissedEntries } from "./required-expectations.ts";
-import { summarizeCase } from "./result-summary.ts";
 import { collectSystemMetrics, measureCase, measureFinalCopies } from "./run-metrics.ts";
 import { listSdkVersions } from "./sdk-versions.ts";
 import { selectChecks } from "./select-checks.ts";
@@ -241,6 +240,7 @@ export function buildCaseResult(
     ...observers.topology.facts(),
     ...(!stopped && findAssumedValues({ ...clientFacts, ...systemFacts }, assembled)),
     ...listSdkVersions(assembled.clientGroups),
+    ...(!stopped && measureThroughput(clientFacts, assembled)),
   };
   const warnings = [
     ...(system.warnings ?? []),
@@ -255,12 +255,8 @@ export function buildCaseResult(
     ...names,
     system: system.name,
     verdict,
-    sentence: summarizeCase(
-      { ...caseVerdict, properties },
-      measures,
-      getSystemChecks(system).headline,
-      facts,
-    ),
+    // `answerRun` writes it, because the other cases and the capacity model add findings.
+    sentence: "",
     fingerprint,
     events: simulation.events,
     virtualTime: simulation.now,
@@ -300,6 +296,14 @@ export function buildCaseResult(
   });
   if (incidents.length > 0) result.facts = { ...facts, incidents };
   return { result, listRequests };
+}
+
+function measureThroughput({ requests }: Partial<CaseFacts>, { clientGroups, phases }: Assembled) {
+  if (!requests || !clientGroups.some(({ workload }) => workload.arrivals.kind === "closed"))
+    return {};
+  const start = Math.min(...clientGroups.map(({ from }) => from));
+  const end = Math.min(phases.loadEnds, Math.max(...clientGroups.map(({ until }) => until)));
+  return { throughput: (1e6 * requests.served) / (end - start) };
 }
 
 /** The clients of each Region of a global table are a tenant, although the user listed none. */

@@ -3,7 +3,7 @@
 import { listLossyDisks } from "../../../../properties/checks/exemptions/disk-exemptions.ts";
 import type { CaseFacts } from "../../../../properties/results/case-facts.ts";
 import type { CaseResult, RunResult } from "../../../../properties/results/run-result.ts";
-import { worstVerdict } from "../../../../properties/results/verdict.ts";
+import { isOwnExpectation, worstVerdict } from "../../../../properties/results/verdict.ts";
 import { endOfWorkload } from "../../../../sim/faults/fault-interval.ts";
 import { describeLateHeal, isOpenCrash } from "../../../../sim/faults/heal.ts";
 import {
@@ -148,11 +148,7 @@ export function guardFaultEffects(cases: readonly CaseResult[]): void {
   for (const result of cases) {
     const { facts, properties } = result;
     const guard = checkFaultEffects(facts.faultEffects, all);
-    if (
-      guard &&
-      properties.some(({ name, expectation }) => expectation && name !== "serves-requests")
-    )
-      replaceChecks(result, [...properties, guard]);
+    if (guard && properties.some(isOwnExpectation)) replaceChecks(result, [...properties, guard]);
   }
 }
 
@@ -183,7 +179,6 @@ export function skipFaultGuards<Result extends Pick<RunResult, "cases">>(run: Re
 
 /** The result is changed in place, because a copy would lack its `metrics`. */
 export function replaceChecks(result: CaseResult, properties: CaseResult["properties"]): void {
-  const checked = { properties, verdict: worstVerdict(properties.map(expectationVerdict)) };
-  const sentence = result.sentence && summarizeCase(checked, result.measures, {}, result.facts);
-  Object.assign(result, checked, { sentence });
+  Object.assign(result, { properties, verdict: worstVerdict(properties.map(expectationVerdict)) });
+  if (result.sentence) Object.assign(result, { sentence: summarizeCase(result) });
 }

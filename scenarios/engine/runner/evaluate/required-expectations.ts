@@ -1,6 +1,7 @@
 /** Makes the verdict unknown if a run cannot evaluate a required expectation. */
 
 import { defineMetricCheck, type MetricCheck } from "../../../../properties/contracts/property.ts";
+import { isImplicit } from "../../../../properties/results/verdict.ts";
 import { lengthText } from "../../../../sim/parts/text/number-text.ts";
 import { type Case, type Expectation, holds } from "../../scenario.ts";
 import type { Assembled } from "../prepare/assemble.ts";
@@ -32,7 +33,7 @@ export const countMissedEntries = (
 export function guardTimeline(scenarioCase: Case, assembled: Assembled): readonly Expectation[] {
   const { expect, modified } = scenarioCase;
   const hasOwnExpectation = expect.some(
-    ({ isRequired, property }) => isRequired && property.name !== "serves-requests",
+    ({ isRequired, property }) => isRequired && !isImplicit(property),
   );
   if (modified === undefined || !hasOwnExpectation) return [];
   if (!modified.hasShortenedFault && countMissedEntries(scenarioCase, assembled) === 0) return [];

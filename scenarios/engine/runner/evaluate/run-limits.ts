@@ -1,18 +1,14 @@
 /** Gives each case its capacity answer and the run the worst, and counts the limits on its tables for its verdict. */
 
-import { describeUncheckedInRun } from "../../../../properties/outcome/unchecked-expectations.ts";
 import { hasTargets, rankAnswer } from "../../../../properties/results/capacity-result.ts";
-import { getCaseLabel } from "../../../../properties/results/lead.ts";
 import type {
   LimitResult,
   PropertyResult,
   RunResult,
 } from "../../../../properties/results/run-result.ts";
 import { worstVerdict } from "../../../../properties/results/verdict.ts";
-import { joinWithAnd } from "../../../../sim/faults/fault-formatting.ts";
 import type { CapacityOptions, CaseCapacity } from "../../case-demand.ts";
 import { createGuardResult } from "./case-verdict.ts";
-import { summarizeChecks } from "./result-summary.ts";
 
 const noAnswer: PropertyResult = {
   ...createGuardResult(
@@ -49,22 +45,6 @@ export function addCapacity(
 const omitLimits = ({ limits: _, ...capacity }: CaseCapacity) => capacity;
 
 function addLimits(run: RunResult, limits: readonly LimitResult[]): RunResult {
-  if (limits.length === 0) return run;
   const verdict = worstVerdict([run.verdict, ...limits.map((each) => each.verdict)]);
-  if (verdict === "holds" && run.checkSummary) {
-    const flags = joinWithAnd([...new Set(limits.map(({ source }) => source))]);
-    return { ...run, checkSummary: `${run.checkSummary} The table met ${flags}.`, limits };
-  }
-  if (verdict === run.verdict) return { ...run, limits };
-  const sentences = run.cases.flatMap((each) =>
-    limits
-      .filter((limit) => limit.caseName === each.name && limit.verdict === verdict)
-      .map((limit) => {
-        const prefix = run.cases.length > 1 ? `${getCaseLabel(run, each)}: ` : "";
-        return prefix + summarizeChecks({ verdict, properties: [limit] })!;
-      }),
-  );
-  const sentence = sentences.join(" ") + describeUncheckedInRun(run.cases);
-  const { checkSummary: _, ...rest } = run;
-  return { ...rest, verdict, sentence, limits };
+  return limits.length === 0 ? run : { ...run, verdict, limits };
 }

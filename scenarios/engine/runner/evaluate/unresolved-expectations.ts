@@ -3,6 +3,7 @@
 import type { RunConditions } from "../../../../properties/contracts/guarantee.ts";
 import type { Property } from "../../../../properties/contracts/property.ts";
 import { findMetricRecord } from "../../../../properties/metrics/metric-labels.ts";
+import { isImplicit } from "../../../../properties/results/verdict.ts";
 import { isWrite } from "../../../../sim/client/history.ts";
 import { isThrottled, mayWrite } from "../../../../sim/client/request-classes.ts";
 import { getCapacityModel, isUserTable } from "../../case-demand.ts";
@@ -36,7 +37,7 @@ export function guardUnresolvedTable(
 
 /** Consistency and durability hold with any table, and the guard only requires one response. */
 function listEffects(check: Property): readonly TableEffect[] {
-  if (check.kind === "invariant" || check.name === "serves-requests") return [];
+  if (check.kind === "invariant" || isImplicit(check)) return [];
   if (check.kind === "sometimes" || check.name === "throttling-errors-are-correct")
     return ["requests"];
   if (check.kind !== "figure")

@@ -11,9 +11,11 @@ import type { Workload } from "../../sim/client/workload/workload.ts";
 import type { System } from "../../sim/kernel/system.ts";
 import { getSystemFamily } from "../../sim/parts/settings/system-family.ts";
 import { didYouMean } from "../../sim/parts/text/nearest.ts";
+import { addLevelToName } from "../engine/level-label.ts";
 import { isSound } from "../engine/overrides/under-random-faults.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
 import {
+  adaptWorkload,
   type ConsistencyLevel,
   findIgnoringCase,
   listConsistencyLevels,
@@ -34,6 +36,7 @@ import {
   listOwnCases,
   listWorkloads,
   runsOwnLoad,
+  withoutColumnLevels,
 } from "./base-case.ts";
 import { type DeployedSystem, deploySystem } from "./deployments.ts";
 
@@ -100,6 +103,23 @@ export async function loadContenders(
     if (level === undefined) contenders.push(...listMissingCases(scenario, contender, contenders));
   }
   return contenders;
+}
+
+/** Names each contender after the levels that the scenario's workload gives it. */
+export function addLevelsToNames(
+  scenario: Scenario,
+  contenders: readonly Contender[],
+): readonly Contender[] {
+  if (hasOwnCases(scenario)) return contenders;
+  const shared = withoutColumnLevels(scenario);
+  return contenders.map((each) => {
+    const { system, ownCase, obstacle } = each;
+    const workloads = listWorkloads(ownCase?.column ? { ...scenario, compared: ownCase } : shared);
+    const adapted = workloads.map((it) => adaptWorkload(it, {}, getSystemDriver(system)));
+    const name = addLevelToName(each.name, system, adapted);
+    if (obstacle || name === each.name) return each;
+    return { ...each, name: contenders.some((it) => it.name === name) ? `${name} (2)` : name };
+  });
 }
 
 export const hasOwnLevel = ({ level, replacesSettings, ownCase }: Contender): boolean =>

@@ -6,6 +6,7 @@ import { canonicalText } from "../../sim/kernel/trace/canonical-text.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { hasName } from "../../sim/parts/settings/setting.ts";
 import { markBuiltIn } from "../engine/expectation.ts";
+import { addCaseLevel } from "../engine/level-label.ts";
 import { expandControls, fillLabel, findValue } from "../engine/overrides/controls.ts";
 import { decideExpectation } from "../engine/overrides/expectation-rule.ts";
 import { labelGroups } from "../engine/overrides/merge-cases.ts";
@@ -153,7 +154,8 @@ export async function listColumns(
       Object.keys({ ...named, ...file!.flagEdits }).length > 0 &&
       each.label &&
       fillLabel(each.label, (it) => findValue(it, file!.controls, configured, configured[index]));
-    const name = label || (each.column?.name ?? each.name ?? own.system);
+    const heading = each.column?.name ?? each.name ?? own.system;
+    const name = label || (fileCase ? heading : addCaseLevel(heading, each));
     return [
       {
         name,
@@ -198,7 +200,9 @@ export function mergeIdenticalColumns(columns: readonly MatrixColumn[]): readonl
     const [system] = toList(group[0]!.description.systems);
     return {
       ...group[0]!,
-      name: labels?.[index] ?? `${isObject(system) ? system.system : system}`,
+      name:
+        labels?.[index] ??
+        addCaseLevel(`${isObject(system) ? system.system : system}`, group[0]!.source),
       unused: group.flatMap(({ unused }) => unused),
     };
   });

@@ -21,7 +21,7 @@ consistent?
   database                       not served on side  longest   stale   lost
                                  majority  minority  wait      reads   writes
 Gave up availability (CP)
-  dynamodb                       0.53 %    98.4 %    4.37 s    none    none
+  dynamodb:strong                0.53 %    98.4 %    4.37 s    none    none
   cassandra:QUORUM               2.95 %    100 %     2.00 s    none    none seen
   mongodb:majority+linearizable  none      100 %     39.6 s    none    none
   postgres:on                    43.3 %    84 %      5 s       none    none
@@ -35,16 +35,16 @@ Gave up both
 ✖ postgres:local                 43.3 %    66 %      5 s       6.71 %  34
 
   setup  DynamoDB (strong or eventual reads), Dynamo (R2W2 quorums), Cassandra
-         (ONE or QUORUM writes and reads), MongoDB (w:1 or majority writes,
-         local or linearizable reads) and PostgreSQL (asynchronous or
-         synchronous replication), 10 requests/s for 64 s. From 2 s to 62 s,
-         zone a was partitioned from zones b and c. Assumed for PostgreSQL:
-         failover by Patroni.
+         (ONE or QUORUM), MongoDB (w:1 or majority writes, local or
+         linearizable reads) and PostgreSQL (asynchronous or synchronous
+         replication), 10 requests/s for 64 s. From 2 s to 62 s, zone a was
+         partitioned from zones b and c. Assumed for PostgreSQL: failover by
+         Patroni.
   note   cassandra:ONE: available, as no outage lasted to the partition's end
   note   cassandra:QUORUM: no stale reads seen, but not guaranteed
   note   mongodb:majority+local: no stale reads seen, but not linearizable
-  note   dynamodb; dynamodb:eventual: the failover time is assumed (settings
-         failureDetectionTimeout, leaderLease)
+  note   dynamodb:strong; dynamodb:eventual: the failover time is assumed
+         (settings failureDetectionTimeout, leaderLease)
   note   A side's share includes requests served only after the partition.
   note   The results with ✖ violate no guarantee at these settings.
 
@@ -65,7 +65,10 @@ test("at 80 columns, cp-vs-ap has one line per database, and its page has the sa
 
 test("--verbose adds the outages and setups [slow]", async (t) => {
   const { text } = await compare(t, "cp-vs-ap --systems dynamodb --verbose --no-report");
-  t.regex(text, /not served write outage, .* dynamodb 31\.3 % failed 1\.90 s to 2\.64 s 59\.8 s/);
+  t.regex(
+    text,
+    /not served write outage, .* dynamodb:strong 31\.3 % failed 1\.90 s to 2\.64 s 59\.8 s/,
+  );
   t.regex(text, /an on-demand table .* The majority side was zones b and c\./);
 });
 
@@ -77,6 +80,12 @@ test("a qualification of an outage is a note [slow]", async (t) => {
   t.regex(out, /^ {2}cassandra:ONE .* s to [\d.]+ s .*\n {2}cassandra:QUORUM /m);
   t.regex(text, /note cassandra:ONE, cassandra:QUORUM: write outage [^:]+ for some keys/);
   t.regex(text, /note The fault on the leader lasts 60 s instead of 4 s/);
+});
+
+test("--pacelc gives the evidence of an inconsistency without stale reads [slow]", async (t) => {
+  const { text } = await compare(t, "--pacelc --systems dynamo:R2W2");
+  t.regex(text, /Gave up latency and consistency dynamo:R2W2 [^%]* 0 % /);
+  t.regex(text, /without faults: no read was stale, but the history of \S+ is not linearizable/);
 });
 
 test("--pacelc groups the databases in both runs [slow]", async (t) => {

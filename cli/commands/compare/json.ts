@@ -6,6 +6,7 @@ import { worstVerdict } from "../../../properties/results/verdict.ts";
 import { computeConfidenceInterval } from "../../../properties/study/confidence-interval.ts";
 import { listChecks } from "../../../reports/comparison/metric-table.ts";
 import { groupBy } from "../../../sim/parts/collections/group-by.ts";
+import type { CompareRequest } from "./request.ts";
 
 const mapValues = <Value>(
   entries: Iterable<readonly [string, Value]>,
@@ -14,6 +15,17 @@ const mapValues = <Value>(
 
 const byName = <Item extends { readonly name: string }>(items: readonly Item[]) =>
   items.map((item) => [item.name, item] as const);
+
+/** A script finds each system under the name that it listed, whichever level its row shows. */
+export const withListedNames = <Json extends { readonly systems: Record<string, unknown> }>(
+  json: Json,
+  { listedNames, contenders }: CompareRequest,
+): Json => ({
+  ...json,
+  systems: Object.fromEntries(
+    contenders.map(({ name }, at) => [listedNames[at], json.systems[name]]),
+  ),
+});
 
 export const toValues = (metrics: ComparedSystem["figures"]): object =>
   mapValues(Object.entries(metrics), ({ value }) => value);
@@ -24,7 +36,7 @@ const listUnits = (systems: readonly ComparedSystem[]) =>
     ({ unit }) => unit,
   );
 
-export const comparisonToJson = ({ systems, ...header }: Comparison): object => ({
+export const comparisonToJson = ({ systems, ...header }: Comparison) => ({
   ...header,
   systems: mapValues(byName(systems), systemToJson),
   units: listUnits(systems),
@@ -69,7 +81,7 @@ export function systemToJson(system: ComparedSystem): object {
 export function studyToJson(
   seeds: readonly Comparison[],
   { outcome, points, columns: values }: Study,
-): object {
+) {
   const { tool, version, scenario, question, deadline, notes, seed: first } = seeds[0]!;
   const columns = seeds.flatMap(({ systems, seed }) => systems.map((each) => ({ ...each, seed })));
   const systems = mapValues(

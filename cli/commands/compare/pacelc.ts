@@ -28,7 +28,7 @@ import type { Io } from "../../terminal/io.ts";
 import { renderLayout } from "../../terminal/layout.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
-import { systemToJson, toValues } from "./json.ts";
+import { systemToJson, toValues, withListedNames } from "./json.ts";
 import { type CompareRequest, formatCompareReplay } from "./request.ts";
 import { renderColumnNotes, renderVerdictLine } from "./single-seed.ts";
 import { runColumns } from "./tasks.ts";
@@ -45,13 +45,13 @@ export async function comparePacelc(io: Io, request: CompareRequest): Promise<Ex
   const results = await runColumns(io, request, planTradeOffs);
   io.out.write(
     flags.json
-      ? `${printableJson(tradeOffsToJson(results, replay), 2)}\n`
+      ? `${printableJson(withListedNames(tradeOffsToJson(results, replay), request), 2)}\n`
       : renderText(io, request, results, replay),
   );
   return exitCode[results.verdict];
 }
 
-function tradeOffsToJson({ systems, baseline = {}, ...rest }: TradeOffs, replay: string): object {
+function tradeOffsToJson({ systems, baseline = {}, ...rest }: TradeOffs, replay: string) {
   const entries = systems.map((system) => {
     const { name, inCut, otherwise, classified } = system;
     const sacrifices = summarizeTradeOff(system, baseline);
@@ -171,9 +171,13 @@ function describeBaseline({ writeLatencyP50, readLatencyP50 }: TradeOffs["baseli
 
 function listColumnNotes(system: TradeOff) {
   const missing = describeMissingFeatures(system.inCut.missingFeatures);
+  // The table's stale reads are not the only way to give up consistency.
+  const { linearizable, figures } = system.otherwise;
+  const isUnexplained = linearizable.verdict === "broken" && !figures.staleReads?.value;
   return [
     ...listSetupWarnings(system.inCut),
     ...(missing ? [`left out: ${missing}`] : []),
+    ...(isUnexplained ? [`without faults: no read was stale, but ${linearizable.reason}`] : []),
     ...runNames.flatMap((run) => {
       const { control } = system[run];
       return control?.decides.includes("linearizable")

@@ -1,7 +1,7 @@
 import { findBaseCase } from "../../../scenarios/comparison/base-case.ts";
 import { explainNotComparable } from "../../../scenarios/comparison/comparable.ts";
 import type { CompareOptions, Contender } from "../../../scenarios/comparison/compare.ts";
-import { loadContenders } from "../../../scenarios/comparison/contenders.ts";
+import { addLevelsToNames, loadContenders } from "../../../scenarios/comparison/contenders.ts";
 import {
   distributeChanges,
   resolveComparedNames,
@@ -64,6 +64,8 @@ export interface CompareInput {
 export interface CompareRequest extends ChosenSeed {
   readonly scenario: Scenario;
   readonly contenders: readonly Contender[];
+  /** The contenders' names without the levels that the workload adds, as the JSON has them. */
+  readonly listedNames: readonly string[];
   readonly options: Omit<CompareOptions, "seed">;
   readonly seeds: SeedRange | undefined;
   readonly flags: CompareFlags;
@@ -155,7 +157,8 @@ export async function loadComparison(io: Io, input: CompareInput): Promise<Compa
   if (flags.maxEvents !== undefined) replayWords.push("--max-events", flags.maxEvents);
   return {
     scenario,
-    contenders,
+    contenders: addLevelsToNames(scenario, contenders),
+    listedNames: contenders.map((each) => each.name),
     options,
     seeds,
     flags: { ...flags, set },

@@ -33,7 +33,7 @@ import {
   renderVerdict,
 } from "../../terminal/terminal.ts";
 import { updateStoreIndex } from "../stored/store-index.ts";
-import { comparisonToJson } from "./json.ts";
+import { comparisonToJson, withListedNames } from "./json.ts";
 import { type CompareRequest, formatCompareReplay } from "./request.ts";
 import { runColumns } from "./tasks.ts";
 
@@ -42,7 +42,7 @@ export async function compareOnce(io: Io, request: CompareRequest): Promise<Exit
   const reportPath = chooseComparisonPage(io, request);
   const replay = formatCompareReplay(request, "--seed", String(seed));
   const comparison = await runColumns(io, request, planComparison);
-  const json = { ...comparisonToJson(comparison), replay };
+  const json = { ...withListedNames(comparisonToJson(comparison), request), replay };
   if (reportPath !== undefined) {
     const file = scenario.file?.content;
     const shown = shortenComparePaths(io, request, [
@@ -84,7 +84,7 @@ export function storeComparison(
   html: string,
   files: readonly OutputFile[] = [],
 ): void {
-  const { flags, contenders, scenario, seed, seeds, input } = request;
+  const { flags, listedNames, scenario, seed, seeds, input } = request;
   const page = appendNote(html, describeMovedInputs(io.directory, listComparePaths(request)));
   if (flags.page !== undefined) return writePage(io, reportPath, page);
   const folder = dirname(reportPath);
@@ -95,7 +95,7 @@ export function storeComparison(
       scenario: scenario.name,
       seed,
       seeds,
-      systems: contenders.map(({ name }) => name),
+      systems: listedNames,
     },
     replay,
     ...input.load,

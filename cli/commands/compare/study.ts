@@ -25,7 +25,7 @@ import { summarizeSweep } from "../sweep/summary.ts";
 import { openSweepFolder } from "../sweep/sweep-folder.ts";
 import { collectStudy } from "../sweep/sweep-study.ts";
 import type { SweepWorkers } from "../sweep/sweep-workers.ts";
-import { studyToJson } from "./json.ts";
+import { studyToJson, withListedNames } from "./json.ts";
 import { type CompareRequest, formatCompareReplay } from "./request.ts";
 import {
   chooseComparisonPage,
@@ -51,7 +51,8 @@ export async function compareSeeds(
   const command = formatCompareReplay(request, "--seeds", `${seeds.first}..${seeds.last}`);
   const formatReplay: FormatReplay = (_, seed) => formatCompareReplay(request, "--seed", `${seed}`);
   const subject = `${scenario.name}, ${formatSeedRange(seeds)}`;
-  const json = { ...studyToJson(comparisons, study), replay: command, verdict, sentence };
+  const figures = withListedNames(studyToJson(comparisons, study), request);
+  const json = { ...figures, replay: command, verdict, sentence };
   // The table explains the expectations that failed.
   const failure = comparisons.find((each, at) =>
     verdict === "unknown"

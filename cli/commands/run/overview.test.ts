@@ -71,7 +71,10 @@ test("the labels of cp-vs-ap change with the run [slow]", async (t) => {
 test("a comparison of ten databases takes at most 340 words, and names CP and AP [slow]", async (t) => {
   const { out, text } = await withFiles(t).run("compare network-partition --seed 1");
   t.true(text.split(" ").length <= 340, out);
-  t.regex(text, /Gave up availability \(CP\) dynamodb .* Gave up consistency \(AP\) dynamo /);
+  t.regex(
+    text,
+    /Gave up availability \(CP\) dynamodb:strong .* Gave up consistency \(AP\) dynamo /,
+  );
   t.regex(out, /^✖ postgres:local/m);
 });
 

@@ -99,8 +99,8 @@ for (const [line, labels, outcome] of [
     /^a leader's crash left/,
   ],
   ["leader-election --set leaderLease=3s", ["leader crash", "follower crash", "follower cut off"]],
-  ["leader-election --faults none", ["dynamodb"]],
-  ["leader-election --set faults=[]", ["dynamodb"]],
+  ["leader-election --faults none", ["dynamodb:strong"]],
+  ["leader-election --set faults=[]", ["dynamodb:strong"]],
   ["quorum-writes --faults none", ["W=2", "W=3", "W=1"]],
   ["quorum-writes --set writeQuorum=2", ["one down", "two down", "failover"]],
   ["quorum-writes --set settings.writeQuorum=2", ["one down", "two down", "failover"]],
@@ -127,7 +127,7 @@ for (const [line, labels, outcome] of [
 test.serial("cases that differ only in their faults share a baseline [check]", async (t) => {
   const run = createTopicCli(t);
   const out = collapseSpaces(await run("run leader-election --baseline"));
-  t.deepEqual(out.match(/\w+, no faults/g), ["dynamodb, no faults"]);
+  t.deepEqual(out.match(/\S+, no faults/g), ["dynamodb:strong, no faults"]);
   t.is(out.match(/With its faults/g)!.length, 3);
   const { points } = JSON.parse(await run("run gsi-lag --baseline --vary leaderLease=2s --json"));
   t.deepEqual(
@@ -147,7 +147,7 @@ test.serial("a fault matrix labels its columns with the values of controls", asy
 });
 
 for (const [name, columns] of [
-  ["leader-election", ["dynamodb"]],
+  ["leader-election", ["dynamodb:strong"]],
   ["quorum-writes", ["W=2", "W=3", "W=1"]],
   ["cp-vs-ap", ["DynamoDB", "Dynamo R1W1", "Cassandra ONE"]],
   ["gsi-lag", ["setup of healthy GSI", "underprovisioned GSI"]],

@@ -3,6 +3,7 @@
 import { canonicalText } from "../../../sim/kernel/trace/canonical-text.ts";
 import { groupBy } from "../../../sim/parts/collections/group-by.ts";
 import { hasName } from "../../../sim/parts/settings/setting.ts";
+import { addCaseLevel } from "../level-label.ts";
 import { answersQuestion } from "../runner/evaluate/answer.ts";
 import { formatCaseName } from "../runner/prepare/prepare.ts";
 import type { Case, Scenario } from "../scenario.ts";
@@ -52,7 +53,7 @@ export function mergeIdenticalCases(
       expect: mergeExpectations(group),
       ...mergeModifications(group),
       merged: {
-        label: labels?.[index] ?? group[0]!.system.name,
+        label: labels?.[index] ?? addCaseLevel(group[0]!.system.name, group[0]!),
         names: group.flatMap((each) => each.merged?.names ?? formatCaseName(each)),
       },
     })),

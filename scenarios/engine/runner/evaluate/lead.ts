@@ -12,6 +12,7 @@ import { type Lead, leadPictures } from "../../../../properties/results/lead.ts"
 import type { CaseResult, RunResult } from "../../../../properties/results/run-result.ts";
 import { validateOptions } from "../../../../sim/parts/settings/options.ts";
 import { findNearestName, suggestNearest } from "../../../../sim/parts/text/nearest.ts";
+import { addCaseLevel } from "../../level-label.ts";
 import type { Scenario } from "../../scenario.ts";
 import { type Answer, type AnswerPart, hasParts, isNamed, renderParts } from "./answer.ts";
 
@@ -31,15 +32,18 @@ export function resolveLead(
 /** A user's own system may label its metrics. The result carries those labels in its lead. */
 function addSystemLabels(
   lead: Lead | undefined,
-  scenario: Pick<Scenario, "cases">,
+  scenario: Pick<Scenario, "cases" | "file">,
   cases: readonly CaseResult[],
 ): Lead | undefined {
   const labels = scenario.cases
     .flatMap(({ system }) => Object.entries(getSystemChecks(system).headline?.names ?? {}))
     .filter(([name]) => cases.some((each) => Object.hasOwn(each.measures, name)));
   // A scenario file's system is labeled as the file spells it, such as "postgres:local".
-  for (const [index, { column }] of scenario.cases.entries())
-    if (column !== undefined) labels.push([cases[index]!.name, column.name]);
+  for (const [index, each] of scenario.cases.entries()) {
+    const name = each.column?.name;
+    if (name === undefined) continue;
+    labels.push([cases[index]!.name, scenario.file?.hasCases ? name : addCaseLevel(name, each)]);
+  }
   if (labels.length === 0) return lead;
   return { ...lead, labels: { ...Object.fromEntries(labels), ...lead?.labels } };
 }
@@ -50,7 +54,7 @@ function addSystemLabels(
  * does.
  */
 export function chooseLead(
-  scenario: Pick<Scenario, "lead" | "cases">,
+  scenario: Pick<Scenario, "lead" | "cases" | "file">,
   cases: readonly CaseResult[],
 ): Lead | undefined {
   const given = scenario.lead && resolveLead(scenario.lead, cases);

@@ -59,7 +59,6 @@ test("describe-table output gives the table class, index sizes, item size and sp
     "GSI full: key owner; projection all; on demand; 100 GB stored",
     "GSI sparse: key owner; projection all; on demand; 10 GB stored; holds 10 % of items (--index-coverage)",
     "GSI building: key owner; projection all; on demand",
-    "Assumed that every item is in full, building (--index-coverage).",
   ]);
   t.throws(() => read({ ...onDemand, TableClass: "IA" }), { message: /invalid TableClass "IA"/ });
 });

@@ -237,7 +237,7 @@ test("a run stores its table and replays without the table file [slow]", async (
   writeFileSync(join(directory, "orders.yaml"), template);
   const words = ["--table", "orders.yaml#Orders", "--rate", "20/s", "--length", "2s"];
   const first = await type("run", "my-table", "--seed", "1", ...words, "--out", "here");
-  t.regex(first.out, /\n {2}table +orders-prod: key pk; provisioned, 25 RCU and 10 WCU/);
+  t.regex(first.out, /\n {2}table +orders-prod: key pk; 25 RCU and 10 WCU/);
   writeFileSync(join(directory, "orders.yaml"), "");
   t.regex((await type("replay", "here")).out, /\nidentical — /);
   const { code, err } = await type("run", "leader-crash", "--table", "orders.yaml#Orders");

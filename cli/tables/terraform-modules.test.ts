@@ -72,7 +72,7 @@ test("a plan uses the capacity that the caller gives to a local module", async (
     "shop/table/main.tf": tableModule,
   });
   const { out, code } = await plan("shop/main.tf");
-  t.regex(out, /^answer: No[\s\S]*provisioned, 5 RCU and 5 WCU/);
+  t.regex(out, /^answer: No[\s\S]*; 5 RCU and 5 WCU/);
   t.is(code, 1);
   const other = await plan("shop/provider.tf");
   t.regex(other.err, /expected shop\/main\.tf, which does, or the output/);
@@ -104,7 +104,7 @@ ${callTable("orders", '"orders"', "var.units + var.extra").replace("./", "../")}
     "modules/table/main.tf": tableModule,
     "modules/table/override.tf": 'resource "aws_dynamodb_table" "this" { hash_key = "id" }',
   });
-  t.regex((await plan("live/main.tf")).out, /key id; provisioned, 7 RCU/);
+  t.regex((await plan("live/main.tf")).out, /key id; 7 RCU/);
   t.regex((await plan("live/main.tf --parameter units=50")).out, /^answer: Yes.*101 RCU/s);
   t.regex((await plan("live/main.tf --parameter extra=50")).err, /has no parameter "extra"/);
 });

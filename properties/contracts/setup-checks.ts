@@ -8,7 +8,7 @@ export interface SetupChecks {
   /** Translates the levels of a run's requests into the product's terms, for the setup line. */
   describeLevels?(settings: SettingValues, requested: RequestedLevels): Levels;
   /** Phrases for the setup line: each part of the deployment that the real product does not have. */
-  listAssumedDefaults?(settings: SettingValues): readonly string[];
+  listAssumedDefaults?(settings: SettingValues, hasFaults: boolean): readonly string[];
   /** Names the level to use for the checks that a default level does not guarantee. */
   suggestLevel?(run: RunConditions): LevelSuggestion | undefined;
 }

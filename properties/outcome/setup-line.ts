@@ -51,16 +51,17 @@ export function formatSetupLine(
   ].join(" ");
 }
 
-/** Example: "MongoDB (w:1 or majority writes, local reads)". */
+/** Examples: "MongoDB (w:1 or majority writes, local reads)", and "Cassandra (ONE)" for both. */
 function describeDatabase([database, cases]: readonly [string, readonly LabeledSetup[]]): string {
   const entries = cases.flatMap(({ levels = {} }) => Object.entries(levels));
   const byNoun = [...groupBy(entries, ([noun]) => noun)].map(([noun, own]) => ({
     noun,
     values: [...new Set(own.flatMap(([, values]) => values))].join(" or "),
   }));
-  const phrases = [...groupBy(byNoun, ({ values }) => values)].flatMap(([values, own]) =>
-    values ? `${values} ${own.map(({ noun }) => noun).join(" and ")}` : [],
-  );
+  const phrases = [...groupBy(byNoun, ({ values }) => values)].flatMap(([values, own]) => {
+    const nouns = own.map(({ noun }) => noun).join(" and ");
+    return values ? `${values} ${nouns}`.replace(" writes and reads", "") : [];
+  });
   return phrases.length === 0 ? database : `${database} (${phrases.join(", ")})`;
 }
 
@@ -119,9 +120,10 @@ function describeAssumptions(cases: readonly LabeledSetup[]): readonly string[] 
     return ` for ${names.length > maxListed ? countOf(names.length, isWhole ? "database" : "case") : joinWithAnd(names)}`;
   };
   const texts = [...new Set(cases.flatMap(({ assumed = [] }) => assumed))];
-  return [...groupBy(texts, describeScope)].map(
-    ([scope, own]) => `Assumed${scope}: ${own.join(", ")}.`,
-  );
+  const lists = [...groupBy(texts, describeScope)]
+    .sort(([one], [other]) => Number(one !== "") - Number(other !== ""))
+    .map(([scope, own]) => `${scope}: ${own.join(", ")}`);
+  return lists.length > 0 ? [`Assumed${lists.join(";")}.`] : [];
 }
 
 const machineNames = / \(\S+-\d+(, \S+-\d+)*\)/g;

@@ -93,7 +93,7 @@ const createsKeys = (keys: KeyChoice): boolean =>
     : keys.kind === "latest";
 
 export const formatIndexKeys = (names: readonly string[]): string =>
-  `the index key${names.length === 1 ? "" : "s"} ${joinWithAnd(names)}`;
+  `the index key${names.length === 1 ? "" : "s"} ${joinWithAnd(names.map((name) => `"${name}"`))}`;
 
 /** A TTL value of 86,400 seconds from now. `below` is the range's exclusive upper bound. */
 const aDayFromNow: RelativeTimeRange = { kind: "instants", from: 86_400, below: 86_401 };

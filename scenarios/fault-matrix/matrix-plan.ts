@@ -176,7 +176,7 @@ async function deployColumn(content: FileContent, column: MatrixColumn, hasPairs
   const table = chosen.table && { table: { ...chosen.table, assumedWorkload } };
   return {
     ...column,
-    simulated: describeSimulatedCase({ ...prepared, chosen: { ...chosen, ...table } }),
+    simulated: describeSimulatedCase({ ...prepared, chosen: { ...chosen, ...table } }, false, true),
     description,
     start,
     hold,

@@ -17,7 +17,7 @@ const mapping = (constant: boolean) =>
   `keys: 10, attributes: { status: { values: 4, constant: ${constant} } }`;
 
 test("the setup line names an index key that puts are assumed not to change [slow]", async (t) => {
-  const assumed = /Assumed[^.]*no put changes the index key status\./;
+  const assumed = /Assumed[^.]*no put changes the index key "status"\./;
   for (const workload of ["keys: 10", count]) t.regex(await type(t, "run", workload), assumed);
   for (const workload of [
     mapping(true),
@@ -33,7 +33,7 @@ test("the setup line names an index key that puts are assumed not to change [slo
 
 test("plan names a changing index key only if it decides the answer [slow]", async (t) => {
   const opposite =
-    /^answer: Yes.* If puts change the index key status \(--sets status\), the answer is no/;
+    /^answer: Yes.* If puts change the index key "status" \(--sets status\), the answer is no/;
   for (const workload of ["keys: 10", count]) t.regex(await type(t, "plan", workload), opposite);
   const throttled = /^answer: No\. 31\.\d\s?%/;
   t.regex(await type(t, "plan --sets status", count), throttled);

@@ -38,27 +38,21 @@ for (const [keys, levels, assumed = ""] of [
   ["systems: [mongodb]\nworkload: { rate: 10/s, writes: 100% }", "MongoDB (majority writes)"],
   [`systems: [dynamodb]\n${rate}`, "DynamoDB (eventual reads)"],
   [`systems: [dynamodb:strong]\ntable: {}\n${rate}`, "DynamoDB (strong reads)", "writes 0.3, keys"],
-  [`systems: [cassandra]\n${rate}`, "Cassandra (LOCAL_ONE writes and reads)"],
+  [`systems: [cassandra]\n${rate}`, "Cassandra (LOCAL_ONE)"],
   [
     "systems: [cassandra]\nworkload: { rate: 10/s, reads: strong }",
     "Cassandra (LOCAL_ONE writes, QUORUM reads)",
   ],
   [`systems: [dynamo]\n${rate}`, "Dynamo (R2W2 quorums)"],
-  [`systems: [mysql]\n${rate}`, "MySQL (asynchronous replication)", "a failover manager"],
-  [
-    `systems: [postgres:on]\n${rate}`,
-    "PostgreSQL (synchronous replication)",
-    "failover by Patroni",
-  ],
+  [`systems: [mysql]\n${rate}`, "MySQL (asynchronous replication)"],
+  [`systems: [postgres:on]\n${rate}`, "PostgreSQL (synchronous replication)"],
   [
     "systems: [postgres]\nworkload: { rate: 10/s, writeLevel: remote_apply }",
     "PostgreSQL (synchronous replication, remote_apply commits)",
-    "failover by Patroni",
   ],
   [
     `systems: [postgres]\nsettings: { standbyReads: on }\n${rate}`,
     "PostgreSQL (asynchronous replication, standby reads)",
-    "failover by Patroni",
   ],
 ] as const)
   test(`the setup line states the levels: ${collapse(keys)} [slow]`, async (t) => {
@@ -66,6 +60,64 @@ for (const [keys, levels, assumed = ""] of [
     t.true(line.startsWith(`${levels}, 10 requests/s`), line);
     t.is((line.split("Assumed: ")[1] ?? "").slice(0, assumed.length || undefined), assumed);
   });
+
+const worker = "workers: 1, thinkTime: 100ms";
+const phases = (...loads: readonly string[]) =>
+  `phases: { ${loads.map((load, at) => `p${at}: { until: ${at + 1}s, ${load} }`).join(", ")} }`;
+
+for (const [keys, load] of [
+  [phases("rate: 10/s", "rate: 80/s"), "10 requests/s for 1 s, then 80 for 1 s"],
+  [phases("rate: 5/s", "rate: 9/s", "rate: 2/s", "rate: 5/s"), "2 to 9 requests/s for 4 s"],
+  [phases(`${worker}, clients: 1`, `${worker}, clients: 1`), "1 worker for 2 s"],
+  [phases(worker, "rate: 5/s"), "6 workers for 1 s, then 5 requests/s for 1 s"],
+  [`workload: { ${worker} }\nduration: 1s`, "6 workers for 1 s"],
+  [
+    `tenants: { a: { ${worker} }, b: { rate: 5/s } }\nduration: 1s`,
+    "5 requests/s and 6 workers for 1 s",
+  ],
+  [
+    "tenants: { a: { rate: 5/s }, b: { rate: 10/s, from: 1s } }\nduration: 2s",
+    "5 requests/s for 1 s, then 15 for 1 s",
+  ],
+  [
+    "workload: { rate: [5/s:1s, 0/s:1s, 9/s:1s] }",
+    "5 requests/s for 1 s, then no requests for 1 s, then 9 requests/s for 1 s",
+  ],
+] as const)
+  test(`the setup line gives the total load at each time: ${load}`, async (t) => {
+    const { line } = await run(t, `systems: [dynamo]\n${keys}`);
+    t.is(line, `Dynamo (R2W2 quorums), ${load}. No faults.`);
+  });
+
+const gsi = "indexes: [{ name: by-day, partitionKey: day";
+
+for (const [systems, table, assumed] of [
+  ["dynamodb", "stream: new-image", ": one stream consumer."],
+  ["dynamodb", "stream: new-image, function: { batch: 10 }", undefined],
+  ["dynamodb", "stream: new-image, consumers: []", undefined],
+  ["dynamodb", `${gsi} }]`, ': every item is in by-day, no put changes the index key "day".'],
+  ["dynamodb", `${gsi}, coverage: 0.5 }]`, ': no put changes the index key "day".'],
+  [
+    "dynamodb, postgres",
+    `${gsi} }]`,
+    ': no put changes the index key "day"; for DynamoDB: every item is in by-day.',
+  ],
+] as const)
+  test(`a result has one list of assumptions: ${systems} with ${table} [slow]`, async (t) => {
+    const workload = "workload: { rate: 10/s, writes: 100%, keys: 5 }\nduration: 1s";
+    const { line, text } = await run(t, `systems: [${systems}]\ntable: { ${table} }\n${workload}`);
+    t.is(line.split("Assumed")[1], assumed);
+    t.is(text.split("Assumed").length, assumed ? 2 : 1);
+  });
+
+test("a failover manager is assumed only in a run with faults [slow]", async (t) => {
+  const file = `systems: [postgres, mysql]\n${rate}\nduration: 2s`;
+  t.notRegex((await run(t, file)).line, /Assumed/);
+  t.regex(
+    (await run(t, `${file}\nfaults: [{ at: 1s, crash: follower }]`)).line,
+    /Assumed for PostgreSQL: failover by Patroni; for MySQL: a failover manager like Patroni\.$/,
+  );
+});
 
 test("synchronous_mode from --set gives one synchronous standby", async (t) => {
   const command = "run --seed 1 --no-report --set synchronous_mode=on";

@@ -130,7 +130,7 @@ test("a study of the served share says what happened to the rest, and which outa
   const { text } = await run(t, file, ...flags);
   t.regex(text, /not served, median \(worst\) .* \([\d.]+ %\) still waiting/);
   t.regex(text, /2s .* 14\.1 s \(14\.2 s\), and one/);
-  t.regex(text, /setup MongoDB \(majority writes and reads\), 20 requests/);
+  t.regex(text, /setup MongoDB \(majority\), 20 requests/);
   t.notRegex(text, /unfinished after/);
 });
 

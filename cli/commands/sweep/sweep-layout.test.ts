@@ -70,8 +70,7 @@ const matrix = `survives.yaml: 41 cells, seed 1
     storage-c-1
   per year, at your rates      2.8 h                 97.0 s
 
-  setup  MongoDB (majority writes and reads), an assumed 9 requests/s. Each
-         fault lasted 69 s.
+  setup  MongoDB (majority), an assumed 9 requests/s. Each fault lasted 69 s.
   note   8 other faults had no effect on running clients.
   note   A partitioned zone is unavailable until the fault ends (CP).
   note   The yearly figure assumes independent faults. It counts only outages,

@@ -136,10 +136,10 @@ test("flags configure a table without a file, and its indexes take its capacity 
   const load = ["--rate", "100/s", "--writes", "1", "--duration", "2s", "--attributes", "state=1"];
   const words = ["run", "my-table", "--seed", "1", "--table", "table.json", "--wcu", "30", ...load];
   const { changes } = JSON.parse((await type(...words, "--no-report", "--json")).out);
-  t.regex(changes[0].text, /^orders: key pk; provisioned, 30 RCU and 30 WCU;/);
+  t.regex(changes[0].text, /^orders: key pk; 30 RCU and 30 WCU;/);
   const { out } = await type(...words, "--no-report");
-  t.regex(out, /\n {2}table +orders: key pk; provisioned, 30 RCU and 30 WCU\n/);
-  t.regex(out, /GSI by-state: key state; projection all; provisioned, 30 RCU and 30 WCU/);
+  t.regex(out, /\n {2}table +orders: key pk; 30 RCU and 30 WCU\n/);
+  t.regex(out, /GSI by-state: key state; projection all; 30 RCU and 30 WCU/);
   t.regex(out, /requests +\d+ of \d+ served, \d+ throttled/);
   const wrong = await type("run", "my-table", "--table", "table.json", "--attributes", "stat=1");
   t.is(wrong.err, 'quorate: attribute "stat" is not the key of any index: expected one of state\n');

@@ -46,9 +46,10 @@ export const relationalChecks: SystemChecks = withEstimatedDeadlines({
       reads: standbyReads === "on" && requested.reads.includes("eventual") ? ["standby"] : [],
     };
   },
-  listAssumedDefaults: ({ engine }) => [
-    engine === "mysql" ? "a failover manager like Patroni" : "failover by Patroni",
-  ],
+  listAssumedDefaults: ({ engine }, hasFaults) =>
+    hasFaults
+      ? [engine === "mysql" ? "a failover manager like Patroni" : "failover by Patroni"]
+      : [],
   suggestLevel: ({ settings }) =>
     settings.engine === "mysql" ? undefined : { reason: asynchronousReason, level: "postgres:on" },
   invariants: [

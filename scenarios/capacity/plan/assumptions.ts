@@ -158,6 +158,7 @@ function listTableDefaults(
     ({ name }) => !overrides.attributes?.some((each) => each.name === name),
   );
   const isGenerated = (input.metrics ?? input.log) === undefined && !input.isPreset;
+  const isAnySparse = table.indexes.some(({ coverage }) => coverage !== undefined);
   const constantKeys = isGenerated ? listAssumedConstantKeys(workload) : [];
   return [
     [
@@ -217,8 +218,8 @@ function listTableDefaults(
     [
       indexes.some(({ coverage }) => coverage === undefined),
       "--index-coverage",
-      "Every item is in every index.",
-      "no sparse index",
+      `Every item is in every index${isAnySparse ? " without a coverage" : ""}.`,
+      isAnySparse ? "no other sparse index" : "no sparse index",
     ],
     [
       table.regions !== undefined && !table.everywhere && table.strong === undefined,

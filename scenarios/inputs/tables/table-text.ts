@@ -8,6 +8,7 @@ import {
   averageItemBytes,
   type DeployedIndex,
   type DeployedTable,
+  type DescribedCapacity,
   type DescribedIndex,
   type DescribedTable,
   listNamedConsumers,
@@ -27,7 +28,7 @@ export function formatTableLines(table: DeployedTable, partitions?: number): rea
       ? [
           `an on-demand table with ${size.length > 0 ? `${size}, as many` : "as many partitions"} as the workload needs`,
         ]
-      : [`${name}: key ${formatKeys(table)}`, formatCapacity(table.capacity), ...size]),
+      : [`${name}: key ${formatKeys(table)}`, formatUnits(table.capacity), ...size]),
     ...(bytes === undefined || bytes === 0 ? [] : [`${bytesText(bytes)} stored`]),
     ...(itemBytes === undefined ? [] : [`mean item size ${bytesText(itemBytes)} (--item-bytes)`]),
     ...(table.tableClass === undefined ? [] : ["Standard-IA table class"]),
@@ -47,16 +48,13 @@ export function formatTableLines(table: DeployedTable, partitions?: number): rea
     ...indexes.map((index) => formatIndex({ partitionKey: table.partitionKey, ...index })),
     ...(table.hasOwnConsumers ? [] : listNamedConsumers(table).map(formatConsumer)),
     ...(table.updates ?? []).map(formatUpdate),
-    ...describeCoverage(table),
     ...notes,
   ];
 }
 
 /** Lists the flags whose values `formatTableLines` states. */
 export function listStatedFlags(table: DescribedTable): readonly string[] {
-  const statesCoverage =
-    describeCoverage(table).length > 0 ||
-    table.indexes.some(({ coverage }) => coverage !== undefined);
+  const statesCoverage = table.indexes.every(({ coverage }) => coverage !== undefined);
   return [
     ...(averageItemBytes(table) === undefined ? [] : ["--item-bytes"]),
     ...(statesCoverage ? ["--index-coverage"] : []),
@@ -64,16 +62,9 @@ export function listStatedFlags(table: DescribedTable): readonly string[] {
   ];
 }
 
-/** A definition does not say whether an index is sparse, unless the index uses only table keys. */
-function describeCoverage({ partitionKey, sortKey, indexes }: DescribedTable): readonly string[] {
-  const isTableKey = (key: string | undefined) => [undefined, partitionKey, sortKey].includes(key);
-  const names = indexes
-    .filter((index) => index.coverage === undefined)
-    .filter((index) => !isTableKey(index.partitionKey) || !isTableKey(index.sortKey))
-    .map(({ name }) => name);
-  if (names.length === 0) return [];
-  return [`Assumed that every item is in ${names.join(", ")} (--index-coverage).`];
-}
+/** A number of units already shows that the capacity is provisioned. */
+const formatUnits = (capacity: DescribedCapacity): string =>
+  formatCapacity(capacity).replace(/^provisioned, (?=\d)/, "");
 
 function formatUpdate({
   at,
@@ -113,7 +104,7 @@ function formatIndex(index: DeployedIndex): string {
       : `; holds ${plainText(coverage * 100)} % of items (--index-coverage)`;
   const projected =
     typeof projection === "string" ? projection.replace("-", " ") : projection.join(", ");
-  const units = capacity === undefined ? "" : `; ${formatCapacity(capacity)}`;
+  const units = capacity === undefined ? "" : `; ${formatUnits(capacity)}`;
   const added =
     index.addedAt === undefined
       ? ""

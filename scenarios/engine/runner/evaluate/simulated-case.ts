@@ -7,18 +7,28 @@ import {
 import { summarizeFaults } from "../../../../properties/outcome/setup-line.ts";
 import type { SimulatedCase } from "../../../../properties/results/run-inputs.ts";
 import type { FaultBand } from "../../../../properties/results/run-result.ts";
+import { rateAt } from "../../../../sim/client/workload/arrivals.ts";
 import { isRecorded, type Workload } from "../../../../sim/client/workload/workload.ts";
+import { joinWithAnd } from "../../../../sim/faults/fault-formatting.ts";
+import type { LocalTime } from "../../../../sim/kernel/time.ts";
 import { countOf, lengthText, plainText } from "../../../../sim/parts/text/number-text.ts";
-import { listConsumers } from "../../described-table.ts";
+import { type DescribedTable, listConsumers } from "../../described-table.ts";
 import { formatIndexKeys, listAssumedConstantKeys } from "../../index-keys.ts";
 import type { ClientGroup } from "../prepare/client-placement.ts";
 import type { PreparedCase } from "../prepare/prepare.ts";
 import { listReadLevels } from "../prepare/read-levels.ts";
 
-/** @param isReplaced another workload replaces the scenario's */
-export function describeSimulatedCase(prepared: PreparedCase, isReplaced = false): SimulatedCase {
+/**
+ * @param isReplaced another workload replaces the scenario's
+ * @param hasFaults a fault matrix adds its faults later
+ */
+export function describeSimulatedCase(
+  prepared: PreparedCase,
+  isReplaced = false,
+  hasFaults = prepared.assembled.schedule.length > 0,
+): SimulatedCase {
   const { clientGroups: groups } = prepared.assembled;
-  const assumed = listAssumptions(prepared, isReplaced);
+  const assumed = listAssumptions(prepared, isReplaced, hasFaults);
   const levels = describeLevels(prepared);
   const functionFaults = summarizeFaults(listFunctionFaults(prepared));
   return {
@@ -53,44 +63,84 @@ export const describeDuration = (groups: readonly ClientGroup[]): string =>
     Math.max(...groups.map(({ until }) => until)) - Math.min(...groups.map(({ from }) => from)),
   );
 
-/** Returns undefined unless all groups send at constant rates during the same period. */
+/** The rate of all open-loop groups and the workers of all closed-loop groups, from a time on. */
+interface LoadPeriod {
+  readonly from: number;
+  readonly rate: number;
+  readonly workers: number;
+}
+
+/** More periods than this are summarized as a range. */
+const maxListedPeriods = 3;
+
+/** Divides the workload wherever its total changes. A request log counts with its mean rate. */
+function listLoadPeriods(groups: readonly ClientGroup[]): readonly LoadPeriod[] {
+  const end = Math.max(...groups.map(({ until }) => until));
+  const changes = groups.flatMap(({ workload: { arrivals }, from, until }) => {
+    const steps = ("rates" in arrivals && arrivals.rates) || [];
+    return [from, until, ...steps.map((step) => Math.max(from, step.from))];
+  });
+  const periods = [...new Set(changes)]
+    .filter((time) => time < end)
+    .sort((one, other) => one - other)
+    .map((time) => {
+      const period = { from: time, rate: 0, workers: 0 };
+      for (const { workload, clients, from, until } of groups) {
+        const { arrivals } = workload;
+        if (time < from || time >= until) continue;
+        // Like `rate` and the results, this counts each item of a batch as a request.
+        const batch = ("batch" in workload && workload.batch) || 1;
+        if (arrivals.kind === "closed") period.workers += arrivals.perClient * clients.length;
+        else if (arrivals.kind === "open")
+          period.rate += rateAt(arrivals, time as LocalTime).perSecond * batch;
+        else period.rate += (arrivals.log.times.length * 1e6) / (until - from);
+      }
+      return period;
+    });
+  return periods.filter(
+    ({ rate, workers }, at) =>
+      rate !== periods[at - 1]?.rate || workers !== periods[at - 1]?.workers,
+  );
+}
+
+/** Examples: "10 to 80 requests/s", "20 requests/s and 6 workers". */
+function formatLoad(periods: readonly LoadPeriod[]): string {
+  const formatRange = (key: "rate" | "workers", noun: string, suffix = "") => {
+    const sorted = periods.map((each) => each[key]).sort((one, other) => one - other);
+    const range = [...new Set([sorted[0]!, sorted.at(-1)!].map((it) => plainText(it)))].join(
+      " to ",
+    );
+    return sorted.at(-1) ? `${range} ${noun}${range === "1" ? "" : "s"}${suffix}` : [];
+  };
+  const parts = [formatRange("rate", "request", "/s"), formatRange("workers", "worker")];
+  return parts.flat().join(" and ") || "no requests";
+}
+
+/** Returns undefined unless the workload is one constant rate. */
 export function describeTotalRate(groups: readonly ClientGroup[]): string | undefined {
-  let total = 0;
-  for (const { workload, from, until } of groups) {
-    const { arrivals } = workload;
-    if (arrivals.kind !== "open" || arrivals.rates?.length) return undefined;
-    if (from !== groups[0]!.from || until !== groups[0]!.until) return undefined;
-    // Like `rate` and the results, this counts each item of a batch as a request.
-    total += arrivals.perSecond * (("batch" in workload && workload.batch) || 1);
-  }
-  return total > 0 ? `${plainText(total)} request${total === 1 ? "" : "s"}/s` : undefined;
+  const periods = listLoadPeriods(groups);
+  const isOpen = groups.every(({ workload }) => workload.arrivals.kind === "open");
+  return isOpen && periods.length === 1 ? formatLoad(periods) : undefined;
 }
 
 function describeLoad(groups: readonly ClientGroup[]): Pick<SimulatedCase, "load" | "duration"> {
   const duration = describeDuration(groups);
-  const arrivals = groups.map(({ workload }) => workload.arrivals);
-  const sum = (counts: readonly number[]) =>
-    counts.length === groups.length ? counts.reduce((total, each) => total + each) : undefined;
-  const listed = sum(arrivals.flatMap((each) => ("log" in each ? each.log.times.length : [])));
-  if (listed !== undefined) return { load: `${countOf(listed, "request")} in ${duration}` };
-  const concurrent = sum(
-    arrivals.flatMap((each, at) =>
-      each.kind === "closed" ? each.perClient * groups[at]!.clients.length : [],
-    ),
-  );
-  if (concurrent !== undefined)
-    return { load: `${countOf(concurrent, "request")} at a time`, duration };
-  const [only, ...others] = arrivals;
-  if (only?.kind !== "open" || others.length > 0)
-    return {
-      load: describeTotalRate(groups) ?? `${countOf(groups.length, "group")} of clients`,
-      duration,
-    };
-  const { rates = [] } = only;
-  const steps = rates[0]?.from === 0 ? rates : [only, ...rates];
-  const sorted = steps.map(({ perSecond }) => perSecond).sort((one, other) => one - other);
-  const range = [...new Set([sorted[0]!, sorted.at(-1)!])].map((each) => plainText(each));
-  return { load: describeTotalRate(groups) ?? `${range.join(" to ")} requests/s`, duration };
+  const logs = groups.flatMap(({ workload: { arrivals } }) => ("log" in arrivals ? arrivals : []));
+  if (logs.length === groups.length) {
+    const count = logs.reduce((sum, { log }) => sum + log.times.length, 0);
+    return { load: `${countOf(count, "request")} in ${duration}` };
+  }
+  const periods = listLoadPeriods(groups);
+  if (periods.length === 1 || periods.length > maxListedPeriods)
+    return { load: formatLoad(periods), duration };
+  const end = Math.max(...groups.map(({ until }) => until));
+  const phases = periods.map((each, at) => {
+    const load = formatLoad([each]);
+    const isUnitStated = at > 0 && !each.workers && periods[at - 1]!.rate > 0;
+    const length = lengthText((periods[at + 1]?.from ?? end) - each.from);
+    return `${isUnitStated ? load.replace(/ requests?\/s/, "") : load} for ${length}`;
+  });
+  return { load: phases.join(", then ") };
 }
 
 function describeLevels({ assembled: { system, clientGroups, deployment } }: PreparedCase) {
@@ -103,10 +153,15 @@ function describeLevels({ assembled: { system, clientGroups, deployment } }: Pre
   });
 }
 
-function listAssumptions({ chosen, assembled }: PreparedCase, isReplaced: boolean): string[] {
+function listAssumptions(
+  { chosen, assembled }: PreparedCase,
+  isReplaced: boolean,
+  hasFaults: boolean,
+): string[] {
   const { system, clientGroups } = assembled;
   const workloads = clientGroups.map(({ workload }) => workload);
-  const ofSystem = getSystemChecks(system).listAssumedDefaults?.(getSettingValues(system));
+  const { listAssumedDefaults, meter } = getSystemChecks(system);
+  const ofSystem = listAssumedDefaults?.(getSettingValues(system), hasFaults);
   const ofWorkload = Object.entries((!isReplaced && chosen.table?.assumedWorkload) || {}).map(
     ([option, value]) => `${option} ${value}`,
   );
@@ -118,7 +173,23 @@ function listAssumptions({ chosen, assembled }: PreparedCase, isReplaced: boolea
     ...(ofSystem ?? []),
     ...(needsCache ? ["reads from memory only"] : []),
     ...ofWorkload,
+    ...(chosen.table && meter ? listTableAssumptions(chosen.table) : []),
     ...describeConstantKeys(workloads),
+  ];
+}
+
+/** A definition does not say whether an index is sparse, unless the index uses only table keys. */
+function listTableAssumptions(table: DescribedTable): readonly string[] {
+  const { partitionKey, sortKey, indexes, consumers, reader } = table;
+  const isTableKey = (key: string | undefined) => [undefined, partitionKey, sortKey].includes(key);
+  const dense = indexes
+    .filter((index) => index.coverage === undefined)
+    .filter((index) => !isTableKey(index.partitionKey) || !isTableKey(index.sortKey))
+    .map(({ name }) => name);
+  const hasDefaultConsumer = !consumers && !reader && listConsumers(table).length > 0;
+  return [
+    ...(hasDefaultConsumer ? ["one stream consumer"] : []),
+    ...(dense.length > 0 ? [`every item is in ${joinWithAnd(dense)}`] : []),
   ];
 }
 

@@ -10,7 +10,8 @@ import {
   type YAMLMap,
 } from "yaml";
 import type { KeyChange, KeyEdit } from "../../../../reports/browser/lab-protocol.ts";
-import { InputError, tryParseJson } from "../../../../scenarios/inputs/parsing.ts";
+import { InputError, type JsonObject, tryParseJson } from "../../../../scenarios/inputs/parsing.ts";
+import { parseScenarioDocument } from "../../../../scenarios/scenario-file/document.ts";
 import { findListedSystem } from "../../../../scenarios/systems/registry/databases.ts";
 import { readFaults } from "../../../../sim/faults/read-schedule.ts";
 import type { Duration } from "../../../../sim/kernel/time.ts";
@@ -106,6 +107,13 @@ function setDatabase(document: Document, name: string): void {
 }
 
 const formatTime = (at: number): string => formatDuration(at as Duration);
+
+/** Returns the names of the cases whose faults a click changes. The first is the one that the lab shows. */
+export function listCasesWithShownFaults(text: string): readonly string[] {
+  const { cases = [] } = parseScenarioDocument(text, "").data as { cases?: JsonObject[] };
+  const edited = cases[0]?.faults ? cases.slice(0, 1) : cases.filter(({ faults }) => !faults);
+  return edited.map(({ name }) => String(name));
+}
 
 function editFaults(
   document: Document,

@@ -167,6 +167,13 @@ test("a click crashes a node of a topic, whose answer then no longer applies [sl
   t.notRegex(html.result, /Unexpected failure/);
 });
 
+test("after a click, the answer is about the shown case, and a note names the other changed one [slow]", async (t) => {
+  const edit = { kind: "add", action: "crash", target: "leader", at: 1_000_000 } as const;
+  const { headline, html } = await run({ scenario: "gsi-lag" }, edit);
+  t.regex(headline, /^Writes .*unavailable .*\(case: healthy GSI\)$/);
+  t.regex(html.notes, /show the case “healthy GSI”\. A click also changes “GSI with 10\sWCU”\./);
+});
+
 const withControls = `${smallFile("dynamodb")}faults: [{at: 1s, crash: leader, for: 2s}]
 controls:
   down: {set: faults.0.for, values: [2s, 4s]}

@@ -1,9 +1,14 @@
 /** Handles a playground request: applies its edits, runs the scenario and renders the result. */
 
 import { describeOutcome, formatHeadline } from "../../../../properties/outcome/outcome.ts";
+import { formatRunSetup } from "../../../../properties/outcome/setup-line.ts";
 import { applyDisplayNames } from "../../../../properties/results/display-names.ts";
 import { getCaseLabel, selectLeadCases } from "../../../../properties/results/lead.ts";
-import type { RunRecording } from "../../../../properties/results/run-result.ts";
+import type {
+  CaseResult,
+  RunRecording,
+  RunResult,
+} from "../../../../properties/results/run-result.ts";
 import type { LabRequest, LabState, LabView } from "../../../../reports/browser/lab-protocol.ts";
 import { renderRequestsPanel } from "../../../../reports/inspector/requests-panel.ts";
 import { renderAnswer } from "../../../../reports/layout/page-header.ts";
@@ -20,15 +25,19 @@ import { type Markup, markup } from "../../../../reports/text/escape.ts";
 import { createCaseView } from "../../../../reports/viewer/case-view.ts";
 import { mergeIdenticalCases } from "../../../../scenarios/engine/overrides/merge-cases.ts";
 import { formatReplayCommand, runWithObservers } from "../../../../scenarios/engine/run.ts";
+import { isNamed } from "../../../../scenarios/engine/runner/evaluate/answer.ts";
 import type { Assembled } from "../../../../scenarios/engine/runner/prepare/assemble.ts";
 import { runStudy } from "../../../../scenarios/study/study.ts";
+import { joinWithAnd } from "../../../../sim/faults/fault-formatting.ts";
 import { createRunFile } from "../../../run-store/run-record.ts";
 import { listScenarioTableLines } from "../../run/table-lines.ts";
 import type { Catalog } from "./lab-catalog.ts";
 import { listNodes } from "./lab-cluster.ts";
 import { listFileControls, listLeaseControl } from "./lab-controls.ts";
 import { renderCluster, renderFaultList } from "./lab-diagram.ts";
+import { listCasesWithShownFaults } from "./lab-edits.ts";
 import { listFaults } from "./lab-faults.ts";
+import type { LabFile } from "./lab-file.ts";
 import { recordFleet } from "./lab-fleet.ts";
 import { namePartitions } from "./lab-partitions.ts";
 import { loadState } from "./lab-state.ts";
@@ -77,8 +86,11 @@ export async function runLabRequest(request: LabRequest, catalog: Catalog): Prom
   const entries = file && ((file.setup.fields.faults?.value ?? []) as readonly unknown[]);
   const faults = listFaults(assembled, entries).filter(({ from }) => from < duration);
   const lanes = buildLaneChart(nodes, partitions, faults, duration);
-  const caseNote = `The controls and the cluster show the case “${getCaseLabel(result, result.cases[caseIndex]!)}”.`;
-  const notes = [...(result.cases.length > 1 ? [caseNote] : []), ...(file?.notes ?? [])];
+  const notes = [
+    formatRunSetup(result, "brief"),
+    ...describeShownCase(result, caseIndex, file),
+    ...(file?.notes ?? []),
+  ];
   const tableLines = listScenarioTableLines(scenario, () => result.cases).map(
     ([name, text]) => markup`<p>${name !== "" && markup`<b>${name}</b> `}${text}</p>`,
   );
@@ -117,6 +129,18 @@ export async function runLabRequest(request: LabRequest, catalog: Catalog): Prom
       result: toHtml(renderResult(recording)),
     },
   };
+}
+
+function describeShownCase(result: RunResult, index: number, file?: LabFile): readonly string[] {
+  const quote = (each: CaseResult) => `“${getCaseLabel(result, each)}”`;
+  if (result.cases.length === 1) return [];
+  const names = file ? listCasesWithShownFaults(file.text) : [];
+  const others = result.cases
+    .slice(1)
+    .filter((each) => file && (names.length === 0 || names.some((name) => isNamed(each, name))));
+  const effect =
+    others.length > 0 ? ` A click also changes ${joinWithAnd(others.map(quote))}.` : "";
+  return [`The controls and the cluster show the case ${quote(result.cases[index]!)}.${effect}`];
 }
 
 /** Runs 20 seeds, and returns their outcome and spread as HTML. */

@@ -8,6 +8,7 @@ import {
   type LabState,
 } from "../../../../reports/browser/lab-protocol.ts";
 import { probeCase } from "../../../../scenarios/engine/placement.ts";
+import { answersQuestion } from "../../../../scenarios/engine/runner/evaluate/answer.ts";
 import { type Scenario, withCaseSetup } from "../../../../scenarios/engine/scenario.ts";
 import { InputError } from "../../../../scenarios/inputs/parsing.ts";
 import { writeControlValues } from "../../../../scenarios/scenario-file/control-values.ts";
@@ -18,7 +19,7 @@ import { convertLabLink, listLinkChanges } from "../../../migrations/lab-links.t
 import { parseSeed } from "../../../options/seed.ts";
 import { writeSameRun } from "../../run/same-run-file.ts";
 import { type Catalog, findCatalogEntry, findOriginal } from "./lab-catalog.ts";
-import { editScenarioText } from "./lab-edits.ts";
+import { editScenarioText, listCasesWithShownFaults } from "./lab-edits.ts";
 import { expandEdit } from "./lab-features.ts";
 import { type LabFile, parseChangedFile, parseLabFile } from "./lab-file.ts";
 
@@ -45,11 +46,24 @@ export async function loadState(request: LabRequest, catalog: Catalog): Promise<
   const original = await findOriginal(catalog, file);
   return {
     state: { file: file.text },
-    scenario: original?.answer ? { ...file.scenario, answer: original.answer } : file.scenario,
+    scenario: original?.answer
+      ? { ...file.scenario, answer: original.answer }
+      : leadWithShownCase(file),
     seed: getSeed(file),
     file,
     builtIn: original?.name,
   };
+}
+
+/** A click may leave the other cases as they were, so they must not supply the answer. */
+function leadWithShownCase({ scenario, text }: LabFile): Scenario {
+  const { cases, lead, answer } = scenario;
+  const edited = listCasesWithShownFaults(text);
+  if (edited.length === 0 || edited.length === cases.length || answersQuestion(answer))
+    return scenario;
+  const shown = edited[0]!;
+  const contrast = [...(lead?.cases ?? []), cases[1]!.name].find((name) => name !== shown);
+  return { ...scenario, lead: { ...lead, cases: [shown, contrast!] } };
 }
 
 function loadReadOnly(scenario: Scenario, link: LabLink, edits: readonly LabEdit[]): LoadedState {

@@ -19,6 +19,13 @@ test("a file that is no demonstration stays as it is", (t) => {
   for (const each of [text, `${text}demonstration: false`]) t.is(copyScenarioFile(each), each);
 });
 
+test("the copy of cp-vs-ap keeps the metrics and the level that show its lesson", (t) => {
+  t.like(copyData(readCatalog("core/cp-vs-ap.yaml")), {
+    metrics: ["majorityWritesNotServed", "minorityWritesNotServed", "staleReads"],
+    cases: [{ workload: { reads: "strong" } }, { system: "dynamo:R1W1" }],
+  });
+});
+
 const demonstration = `# The setup.
 systems: [dynamodb]
 # This comment is about the bound.

@@ -42,7 +42,7 @@ test("the documented timeouts of another database are not called assumed", async
 });
 
 test("the first topic's answer calls its waits assumed [slow]", async (t) => {
-  t.regex((await run(t, "", "leader-election")).text, /The longer assumed wait usually decides/);
+  t.regex((await run(t, "", "leader-election")).text, /These assumed waits overlap/);
 });
 
 test("the start of back pressure is assumed, unless the queue's size is set [slow]", async (t) => {

@@ -78,7 +78,7 @@ test("a topic states an overload that its run is too short to show [slow]", asyn
 test("the sustained share of gsi-lag is that of a long run [slow]", async (t) => {
   const run = withFile(t);
   const { text } = await run("run gsi-lag --seed 7");
-  const [, stated] = /a shortened queue.*and then stays at ([\d.]+)/.exec(text)!;
+  const [, stated] = /a shortened queue.*A full queue throttles ([\d.]+)/.exec(text)!;
   const { cases } = JSON.parse((await run("run gsi-lag --seed 7 --length 1min --json")).text);
   const { served, total } = cases[2].facts.requests;
   t.true(Math.abs(100 * (1 - served / total) - Number(stated)) < 5, `${served} of ${total}`);

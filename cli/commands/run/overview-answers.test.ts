@@ -47,8 +47,8 @@ const phrases: Record<string, (rows: readonly Row[]) => readonly string[]> = {
     const find = (name: string) => rows.find((row) => row.name === name)!.cells;
     const { name, cells } = rows[0]!;
     return [
-      `With one, a failover lost ${Number.parseInt(find("W=1, failover")[0]!, 10)} acknowledged`,
-      `With three, one crash stopped writes for ${find("W=3, one down")[1]}`,
+      `At W=1, a failover lost ${Number.parseInt(find("W=1, failover")[0]!, 10)} acknowledged`,
+      `At W=3, one crash left ${describeOutage(find("W=3, one down")[1]!)}`,
       `At ${name.split(",")[0]}, one crash left ${describeOutage(cells[1]!)}`,
     ];
   },

@@ -35,8 +35,8 @@ test.serial(
     ])
       t.true(text.includes(`\n  ${row}\n`), row);
     const prose = text.replaceAll(/\s+/g, " ");
-    t.regex(prose, /For 1\.92 s when the leader crashes\. .* or lease \(2 s\)/);
-    t.regex(prose, /Cassandra's driver can send a third of the minority's requests to unreachable/);
+    t.regex(prose, /For 1\.92 s when the leader crashes\. .* the old lease \(2 s\)/);
+    t.regex(prose, /The driver tries unreachable nodes until heartbeats fail/);
     t.regex(prose, /One key lives in one partition/);
     t.notRegex(text, /✖|checks? passed/);
     t.regex(text, /^verdict: holds — Every case behaved .* Checks: --verbose$/m);
@@ -68,7 +68,10 @@ test.serial(
       "run quorum-writes leader-election --seed 7 --metrics longestOutage",
     );
     t.regex(text, /W=1, failover \| 1\.83 s to [\d.]+ s with rollback/);
-    t.regex(await print(t, "run quorum-writes --seed 7"), /^outcome: ✖ A failover left 23 writes/m);
+    t.regex(
+      await print(t, "run quorum-writes --seed 7"),
+      /^outcome: ✖ At W=1, a failover left 23 writes/m,
+    );
   },
 );
 
@@ -122,7 +125,7 @@ test.serial(
   async (t) => {
     const systems = "dynamodb,dynamo,cassandra:ONE,cassandra:QUORUM,mongodb:w:1+local";
     const text = await print(t, `compare cp-vs-ap --seed 1 --systems ${systems}`);
-    t.regex(text, /Gave up availability \(CP\)\n.*dynamodb .*\n.*cassandra:QUORUM /);
+    t.regex(text, /Gave up availability \(CP\)\n.*dynamodb:strong .*\n.*cassandra:QUORUM /);
     t.regex(text, /Gave up consistency \(AP\)\n.*dynamo .*\n.*cassandra:ONE /);
     t.regex(text, /Gave up both\n✖ mongodb:w:1\+local .* \d+\n/);
     t.regex(text, /database \|.*stale.*lost/);

@@ -128,7 +128,18 @@ test("a topic's answer has its result, and two equal cases share a row [slow]", 
   );
   const out = await run(t, "quorum-writes --seed 7 --set quorum=1 --no-report");
   t.is(out.match(/^✖ W=1, failover /gm)?.length, 1);
+  t.notRegex(out, /W=1, failover\W+W=1, failover/);
 });
+
+for (const [quorum, phrase] of [
+  [1, /at W=1, a failover left/gi],
+  [3, /At W=3, one crash left/g],
+] as const)
+  test(`the answer of quorum-writes states the two equal cases of W=${quorum} once [slow]`, async (t) => {
+    const line = `quorum-writes --seed 7 --set quorum=${quorum} --no-report --json`;
+    const { subject, explanation } = JSON.parse(await run(t, line));
+    t.is(`${subject.clauses} ${explanation}`.match(phrase)?.length, 1);
+  });
 
 test("an overview names the loss of a case that is not its headline", async (t) => {
   const out = collapseSpaces(await run(t, "loss.yaml answer.yaml --seed 1 --no-report"));

@@ -70,10 +70,7 @@ test("cp-vs-ap draws every system, and its AP timeouts end once the partition is
   });
   t.true(dynamo! > 0 && dynamo! < 2, `${dynamo} s`);
   t.true(cassandra! > 30 && cassandra! < 36, `${cassandra} s`);
-  t.regex(
-    result.cases[2]!.note!,
-    /Cassandra's driver can send a third of the minority's requests to unreachable/,
-  );
+  t.regex(result.cases[2]!.note!, /The driver tries unreachable nodes until heartbeats fail/);
 });
 
 test("gsi-lag has stale queries beside fresh reads, and lanes for the GSI's replicas only [check]", (t) => {

@@ -19,7 +19,7 @@ cases:
       metrics: { writeAvailabilityMinoritySteadyState: { min: 95% }, staleReads: { min: 10% } }
   - name: Cassandra ONE
     label: Cassandra {level}
-    note: Cassandra's driver can send a third of the minority's requests to unreachable nodes.
+    note: The driver tries unreachable nodes until heartbeats fail, after 35 s.
     system: cassandra:ONE
     expect: *available
 

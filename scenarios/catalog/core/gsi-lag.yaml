@@ -26,8 +26,8 @@ cases:
   - name: underprovisioned GSI
     label: GSI with {indexWcu} WCU
     note:
-      - This case has a shortened queue, no burst capacity and no retries.
-      - Throttling starts when the queue is full, and then stays at {sustainedShare}.
+      - This case has a shortened queue, without burst capacity or retries.
+      - A full queue throttles {sustainedShare} of a lasting load.
     table: { wcu: 200, rcu: 200, indexes: [{ name: by-state, partitionKey: state, wcu: 10, rcu: 200 }] }
     # Without burst capacity, a short queue fills in seconds instead of minutes.
     settings: { burstSeconds: 0, gsiMinQueueSize: 20 }

@@ -40,7 +40,7 @@ answer:
     case: one hot key
     text: One key lives in one partition, which sustains 1,000 WCU after a brief burst.
   cause: >-
-    Of 50 WCU writes at {rate}, a {wcu} WCU table throttled {throttledShare of one hot key},
+    Each write needs 50 WCU. At {rate}, a {wcu} WCU table throttled {throttledShare of one hot key},
     or {throttledShare of key in 50 shards} with {shards as shard}.
 metrics: [throttling]
 picture: throttling

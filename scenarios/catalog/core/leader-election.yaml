@@ -35,7 +35,7 @@ answer:
     - Cutting off a follower left {outage of follower cut off}.
   cause:
     case: leader crash
-    text: "The longer assumed wait usually decides: detection ({detection}) or lease ({lease})."
+    text: A new leader waits for detection ({detection}) and the old lease ({lease}). These assumed waits overlap.
 metrics: [longestOutage, failovers]
 demonstration: { comparedQuestion: How long do writes stop when the leader crashes? }
 

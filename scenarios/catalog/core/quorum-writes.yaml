@@ -44,16 +44,19 @@ controls:
     values: [1s, 2s, 3s]
     note: *alone
 
+# The control can make two cases equal. Their texts are then equal too, and appear once.
 answer:
-  outcome: >-
-    a failover left {loss of W=1, failover} at W=1 and {loss of W=2, failover} at W={quorum}.
-    At W=3, one crash left {outage of W=3, one down}
+  outcome:
+    - at W=1, a failover left {loss of W=1, failover}
+    - at W={quorum}, a failover left {loss of W=2, failover}
+    - at W=3, one crash left {outage of W=3, one down}
   result:
-    - With one, a failover lost {lost of W=1, failover as acknowledged write}.
-    - With three, one crash stopped writes for {longestOutage of W=3, one down}.
+    - At W=1, a failover lost {lost of W=1, failover as acknowledged write}.
+    - At W=3, one crash left {outage of W=3, one down}.
+    - At W={quorum}, one crash left {outage of W=2, one down}.
   cause:
     case: W=2, one down
-    text: At W={quorum}, one crash left {outage}. Majority writes survive failovers.
+    text: Majority writes survive failovers.
 headline: ["W=2, one down", "W=1, failover"]
 picture: animation
 metrics: [lost, longestOutage]

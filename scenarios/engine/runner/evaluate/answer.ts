@@ -223,7 +223,8 @@ export function renderParts(parts: readonly AnswerPart[], cases: readonly Answer
     for (const index of indexes) mentioned.add(index);
     return withPlainSpaces(rendered);
   });
-  return { texts, topics, unknownNames, mentioned };
+  // A control can make two cases equal.
+  return { texts: [...new Set(texts)], topics, unknownNames, mentioned };
 }
 
 /** Returns the topics that the parts state about a case, which do not depend on the other cases. */

@@ -28,6 +28,7 @@ reappear,return,comeback,comesback:resurrected comeback
 allornothing,atomic,halfway:transaction partially
 pagination,paging,page,sorted:paginated order
 event,trigger:stream
+analytics,dashboard:aggregate
 message:record
 bad,malformed,corrupt:poison
 grow,big,bigger,large,huge,scale:size split

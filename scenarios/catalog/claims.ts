@@ -71,7 +71,7 @@ export const claims: Readonly<Record<string, string>> = {
   T4: "A relational transaction can hold locks during user think time, which reduces throughput.",
 
   S1: "Each change appears in the stream exactly once and in per-item order, across failovers and splits.",
-  S2: "Stream consumers that crash and replay records still compute the same totals as the table.",
+  S2: "Each partition's shard is consumed on its own, and totals match the table even if consumers crash.",
   S3: "Stream consumers do not slow down writes, and a third reader of a shard is throttled.",
 
   O1: "A deployment hands over leadership, so no request waits for a lease to expire.",

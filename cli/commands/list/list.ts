@@ -78,6 +78,8 @@ function formatClaims(io: Io, flags: Flags, scenarios: readonly ListedScenario[]
   return renderClaimsList(scenarios, createPaint(io.out, io, flags.color), getOutputWidth(io.out));
 }
 
+const pacelcHint = "`quorate compare --pacelc` measures these trade-offs for each database.\n";
+
 async function formatScenarios(
   io: Io,
   flags: Flags,
@@ -100,7 +102,8 @@ async function formatScenarios(
   if (flags.json) return `${printableJson(matches, 2)}\n`;
   if (words.length === 0) return renderOverview(io, flags, matches);
   if (named) return renderDetails(io, flags, named);
-  return renderMatches(io, flags, matches);
+  const hint = words.some((word) => /^pacelc$/i.test(word)) ? pacelcHint : "";
+  return renderMatches(io, flags, matches) + hint;
 }
 
 /** Renders each scenario's name and question, grouped by topic. */

@@ -38,6 +38,9 @@ const searches: readonly (readonly [words: string, scenario: string])[] = [
   ["write path", "path-of-a-request"],
   ["conflict resolution", "last-write-wins-in-riak"],
   ["multi-tenant", "noisy-neighbours"],
+  ["single tenant", "single-tenancy"],
+  ["multi-tenant", "single-tenancy"],
+  ["analytics", "stream-aggregate"],
   ["composite key", "one-query-for-a-customers-orders"],
   ["rdbms", "relational-secondary-index"],
   ["symmetry", "storage-node-failures"],
@@ -132,6 +135,8 @@ test("the closest match of a search is listed first [slow]", async (t) => {
     ["CAP", "cp-vs-ap"],
     ["pacelc", "cp-vs-ap"],
     ["write skew", "write-skew"],
+    ["each partition has its own consumer", "stream-aggregate"],
+    ["analytics from the stream", "stream-aggregate"],
     ["split brain", "network-partition"],
     ["network partition", "network-partition"],
   ] as const) {
@@ -140,6 +145,11 @@ test("the closest match of a search is listed first [slow]", async (t) => {
       .type("list", ...words.split(" "));
     t.is(out.split(/\s/)[0], name, words);
   }
+});
+
+test("a search for PACELC names the command that measures it [slow]", async (t) => {
+  const { out } = await createTestCli(t).with({ scenarios }).type("list", "PACELC");
+  t.regex(out, /quorate compare --pacelc/);
 });
 
 test("an expected failure names another case as the list of cases does [slow]", async (t) => {

@@ -41,7 +41,7 @@ lost-update|optimistic-locking,conditional
 strong-read|strongly-consistent,strong-consistency,linearizab
 write-amplification|index-units
 conflict-resolution|last-write-wins,last-writer-wins,lww,sibling,vector-clock,shopping-cart
-multi-tenan|tenant,noisy-neighbor
+multi-tenan|tenant,tenancy,noisy-neighbor
 composite-key|compound-key,sort-key,key-design
 symmetr|leaderless,peer-to-peer
 thundering-herd|retry-storm,stampede,load-spike

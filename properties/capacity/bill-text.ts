@@ -106,7 +106,7 @@ export function describeBillCapacity(bill: CaseBill): readonly string[] {
     : "They are not billed, so serving the whole workload would cost more.";
   return [
     `Provisioned: ${formatUnits(capacity)}, ${capacity.isMean ? "on average" : capacityBasisText[capacity.basis]}.`,
-    `Provisioned mode is cheaper above ${percent(use.breakEven)} utilization (weighted by price). This run's utilization is ${percent(use.now)}${use.now > 1 ? ", so the provisioned cost is for too little capacity" : ""}.`,
+    `Provisioned mode is cheaper above ${percent(use.breakEven)} utilization (weighted by price). This load's utilization is ${percent(use.now)}${use.now > 1 ? ", so the provisioned cost is for too little capacity" : ""}.`,
     ...(freeCapacity === undefined
       ? []
       : [

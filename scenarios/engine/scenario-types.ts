@@ -86,6 +86,8 @@ export interface Case extends CaseSetup {
     readonly expectedFailure?: true;
     /** The number of faults that were removed because the workload ends before them. */
     readonly missedFaults?: number;
+    /** The names of the tenants and phases that would start after the shortened workload. */
+    readonly missedTenants?: readonly string[];
     /** Set if the workload ends during a fault that has a later end. */
     readonly hasShortenedFault?: true;
     // The expectations that were removed because they apply only to the unmodified case.

@@ -215,3 +215,17 @@ duration: 1s`,
   t.is((await run("advise a.yaml")).code, 0);
   t.is((await run("run a.yaml --seed 1 --max-cost 1")).code, 1);
 });
+
+test("a phase that --duration cuts off makes a Yes unknown", async (t) => {
+  const { type, directory } = createTestCli(t);
+  writeFileSync(
+    join(directory, "a.yaml"),
+    `systems: [dynamodb]
+table: { wcu: 50 }
+phases:
+  quiet: { until: 1h, rate: 10/s, writes: 100% }
+  sale: { until: 2h, rate: 800/s, writes: 100% }`,
+  );
+  const { out } = await type("plan", "a.yaml", "--duration", "30min", "--quiet", "--no-report");
+  t.regex(out, /^answer: Unknown\. The plan leaves out the workload sale, which starts after/);
+});

@@ -69,6 +69,8 @@ export function truncateCase(scenarioCase: Case, scenario: Scenario, length: Dur
   const timeline = listTimeline(scenario, scenarioCase);
   const missedFaults =
     (modified?.missedFaults ?? 0) + selectCutOff(timeline, scenario, length).length;
+  const { tenants = scenario.tenants ?? [] } = scenarioCase;
+  const missedTenants = tenants.flatMap(({ name, from = 0 }) => (from < length ? [] : name));
   const hasShortenedFault = timeline.some(
     ({ at, until, isDisabled }) => !isDisabled && at < length && until > length,
   );
@@ -78,6 +80,7 @@ export function truncateCase(scenarioCase: Case, scenario: Scenario, length: Dur
       modified: {
         ...modified,
         ...(missedFaults > 0 && { missedFaults }),
+        ...(missedTenants.length > 0 && { missedTenants }),
         ...(hasShortenedFault && { hasShortenedFault }),
       },
     }),

@@ -5,6 +5,7 @@ import type { FileRun } from "./file-run.test-helper.ts";
 /** These bugs need no fault. The default is for the relational databases. */
 const bugs: Readonly<Record<string, string>> = {
   dynamodb: "ack-before-quorum",
+  "dynamodb-partition": "ack-before-quorum",
   dynamo: "ancestors-kept",
   cassandra: "answer-one-short",
   mongodb: "tells-before-the-disk-has-it",

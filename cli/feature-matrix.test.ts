@@ -157,7 +157,7 @@ for (const [name, { shared, keys, flags, refusals = {} }] of Object.entries(feat
     if (flags !== undefined) return;
     for (const { fingerprint } of result.cases)
       t.true(file.read("compare/results.json").includes(fingerprint), "compare");
-    t.is(/capacity\s+answer:\s+No/.test(outputs.compare!.out), name !== "join", "compare");
+    t.is(/throttled.*It\s+costs/s.test(outputs.compare!.out), name !== "join", "compare");
     const scenarios = new URL("test/fixtures/", import.meta.url);
     const scenario = await findScenario({ scenarios, directory: file.directory }, "f.yaml");
     const simulated = simulate(scenario, { seed: 1 });

@@ -40,7 +40,7 @@ for (const [machine, system] of [
   test(`the report for ${system.name} mentions no concepts that the system lacks`, (t) => {
     const text = textOf(crashOf(machine, system));
     t.regex(text, /\bserving\b/);
-    t.regex(text, /writes acknowledged, none lost/);
+    t.regex(text, /data loss\s+none (lost|seen)/);
     const foreign =
       /.{0,60}\b(elect|leader|led\b|ballot|lease|replicas?\b|(capacity|read|write) unit).{0,60}/gi;
     // Dynamo has replicas, and its checks mention them.

@@ -145,7 +145,7 @@ test("a control run is shown as an expected failure, and a violation as a violat
 
 test("a run in which nothing happened is unknown, and the page explains why", (t) => {
   const page = renderReport(sampleNothing());
-  t.regex(page, /class="answer">Inconclusive: /);
+  t.regex(page, /class="answer">Unknown: /);
   t.regex(page, /the history is empty/);
   t.regex(page, /No requests were sent in this run/);
 });

@@ -107,7 +107,7 @@ test("each case of a file is a column with the fingerprint of its run [slow]", a
   t.like((await read("run --system dynamo")).cases, [{ system: "dynamo" }, { system: "dynamo" }]);
 });
 
-test("a case that no plan supports makes the advice and the outcome unknown [slow]", async (t) => {
+test("a case that no plan supports makes the advice, and an outcome with a limit, unknown [slow]", async (t) => {
   const type = createCli(t, {
     "f.yaml": `systems: [dynamodb]
 table: { wcu: 100 }
@@ -118,7 +118,8 @@ cases:
   - { name: import, phases: { calm: { until: 1s, rate: 10/s }, load: { workers: 1, thinkTime: 500ms } } }`,
   });
   t.regex(JSON.parse((await type("advise f.yaml --json")).out).answer, /^Unknown\..*\bload\b/);
-  t.regex((await type("run f.yaml --seed 1 --no-report")).out, /^outcome: \?/m);
+  const limit = "--set expect.metrics.requestsThrottled.max=0";
+  t.regex((await type(`run f.yaml --seed 1 --no-report ${limit}`)).out, /^outcome: \?/m);
 });
 
 test("the compared case of a demonstration rejects expectations", async (t) => {

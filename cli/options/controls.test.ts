@@ -59,10 +59,7 @@ test("a listed value keeps the answer and skips bounds and control runs, by any 
   t.like(named, { code: 0, sentence: "It ran at busy, with W=3 and 1 s." });
   t.deepEqual(named.labels, ["busy with W=3 and a lease of 1 s"]);
   t.like(named.controls![1], { value: "3", default: "2" });
-  t.regex(
-    named.checkSummary!,
-    /skipped 1 control run of the default setup\..* at most 35" was not checked/,
-  );
+  t.regex(named.checkSummary!, / at most 35" was not checked/);
   const paths = "workload.rate=80/s --set cases.0.settings.writeQuorum=3 --set leaderLease=1000ms";
   const { sentence, fingerprint } = named;
   t.like(await run(`own.yaml --set ${paths}`), { sentence, fingerprint });

@@ -10,7 +10,6 @@ import {
   shareText,
 } from "../../sim/parts/text/number-text.ts";
 import { shellQuote } from "../../sim/parts/text/shell-quote.ts";
-import { lowerFirst } from "../outcome/findings.ts";
 import { describeOverload } from "../outcome/load-text.ts";
 import { describeThrottling, formatUnits } from "../outcome/throttling-text.ts";
 import {
@@ -135,7 +134,7 @@ function describePlanOutcome(plan: CapacityPlan, hasOtherFailures: boolean, noun
 }
 
 /** For example: ", starting after 5 min: table orders needs 120 WCU and has 100 provisioned". */
-function describeMainLimit(limits: readonly ReachedLimit[]): string {
+export function describeMainLimit(limits: readonly ReachedLimit[]): string {
   const [main] = limits;
   if (main === undefined) return "";
   const first = formatStart(Math.min(...limits.map(({ from }) => from)));
@@ -260,22 +259,6 @@ export const selectLaterThrottling = (plan: CapacityPlan, length: number) =>
   plan.length > length && isThrottled(plan, 0) && plan.limits.some(({ until }) => until > length)
     ? plan
     : undefined;
-
-/** Returns a clause about the first reason that a table fails its workload after the end of a run. */
-export function describeLaterFailure(plan: CapacityPlan, run: RunOutcome): string | undefined {
-  const { throttledShare, length, limits, stream } = plan;
-  if (selectLaterThrottling(plan, run.length)) {
-    // The outcome names an overload, with its demand and supply.
-    const cause = run.overloads?.length
-      ? `, starting ${formatStart(Math.min(...limits.map(({ from }) => from)))}`
-      : describeMainLimit(limits);
-    return `${shareText(throttledShare)} of requests throttled in ${formatLongTime(length)}${cause}`;
-  }
-  if (isCollectionFull(plan)) return describeFullCollection(plan.fullCollection!);
-  return stream?.fallsBehindAt === undefined || run.overloads?.length
-    ? undefined
-    : lowerFirst(describeLateConsumer(stream)).slice(0, -1);
-}
 
 function describeServedRun({ requests, mainLimit }: RunOutcome): string {
   const served = `The table served all ${countOf(requests, "request")} of this run`;

@@ -1,20 +1,23 @@
 /** The short answers with which a result opens, unless its scenario has its own. */
 
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
-import { lengthText, plainText } from "../../sim/parts/text/number-text.ts";
-import { formatMetric } from "../metrics/metric-labels.ts";
+import { countOf } from "../../sim/parts/text/number-text.ts";
 import { getCaseLabel } from "../results/lead.ts";
 import { listCaseChecks } from "../results/limit-results.ts";
 import type { OutcomeTone } from "../results/outcome-result.ts";
 import type { CaseResult, RunResult } from "../results/run-result.ts";
 import { isOwnExpectation } from "../results/verdict.ts";
-import type { ZoneLatencies } from "../results/zone-facts.ts";
 import { describeDifference } from "./case-differences.ts";
-import { describeEarlyStop, describeSmallSample, examineCase } from "./case-outcome.ts";
-import { describeMeasuredValue } from "./expectations.ts";
-import { capitalize, lowerFirst } from "./findings.ts";
+import {
+  describeEarlyStop,
+  describeSmallSample,
+  examineCase,
+  unknownResult,
+} from "./case-outcome.ts";
+import { describeLag } from "./consistency.ts";
+import { capitalize, hasFigure, lowerFirst } from "./findings.ts";
 import { describeCapacityFailure, unknownCapacity } from "./load-text.ts";
-import { listMetricColumns } from "./metric-columns.ts";
+import { isStatedIn, listNamedFigures } from "./named-figures.ts";
 import { opensWithCapacity } from "./outcome.ts";
 import { describeUnmet, listUnmet } from "./standing-text.ts";
 
@@ -42,16 +45,24 @@ function nameCases(same: readonly CaseAnswer[], all: readonly CaseAnswer[]): str
   const areNeighbors = all.indexOf(last) - all.indexOf(first) === same.length - 1;
   return areNeighbors && same.length > maxListedNeighbors
     ? `${first.name} and the next ${same.length - 1}`
-    : same.map(({ name }) => name).join(", ");
+    : [...new Set(same.map(({ name }) => name))].join(", ");
 }
 
 /** An answer that states the outcome needs no others. */
 export function listCaseAnswers(run: RunResult): readonly CaseAnswer[] {
-  if (opensWithCapacity(run) || (run.subject && run.explanation)) return [];
+  const isHarmless = (each: CaseResult) => examineCase(each).outcome.tone !== "bad";
+  if (opensWithCapacity(run) ? run.cases.every(isHarmless) : run.subject && run.explanation)
+    return [];
   const drafts = run.cases.map((result) => ({ result, ...answerCase(run, result) }));
+  // The author's answer about a single case is enough, unless it could hide harm.
+  if (run.explanation && drafts.length === 1 && drafts[0]!.tone !== "bad") return [];
   return mergeAnswers(
     drafts.map((each) => {
-      const clauses = [each.text, describeDifference(each, drafts), each.expectations];
+      const clauses = [
+        each.text,
+        describeDifference(each, drafts, run.lead?.metrics),
+        each.expectations,
+      ];
       const text = `${capitalize(clauses.filter(Boolean).join("; "))}.`;
       return { name: getCaseLabel(run, each.result), tone: each.tone, text };
     }),
@@ -72,68 +83,48 @@ function answerCase(run: RunResult, result: CaseResult) {
   const checks = earlyStop ? [] : listCaseChecks(run, result);
   const [unmet, ...others] = listUnmet(checks);
   const harm = tone === "bad" ? finding : loss?.text;
-  // A failed guarantee is itself the finding.
-  const isStated = unmet && !isOwnExpectation(unmet) && tone === "bad";
-  const failure =
-    unmet && !isStated
-      ? describeUnmet(unmet, facts, !finding.includes(unmet.limit?.measured ?? ""))
-      : undefined;
-  const isHealthy = stated.length === 0 && unmet && finding === describeUnmet(unmet, facts);
+  // A failed guarantee is itself the harm, and a healthy case has no finding besides its check.
+  const hasFailure = unmet !== undefined && (isOwnExpectation(unmet) || tone !== "bad");
+  const isFailure =
+    hasFailure &&
+    [describeUnmet(unmet, facts), unknownResult].map(capitalize).includes(outcome.label);
+  const showsFigure = isFailure || !hasFigure(finding, unmet?.limit?.measured ?? "");
   const more = others.filter(isOwnExpectation).length;
-  const leading = [harm, failure && failure + (more > 0 ? ` (and ${more} more)` : "")];
+  const leading = [
+    harm,
+    hasFailure && describeUnmet(unmet, facts, showsFigure),
+    more > 0 && `${countOf(more, hasFailure ? "more expectation" : "expectation")} not met`,
+  ];
+  const worst =
+    !isFailure &&
+    finding !== harm &&
+    (facts.tenants && stated[0]?.failure ? `overall, ${finding}` : finding);
+  const figures = earlyStop ? [] : listNamedFigures(run, result);
   const trailing = [
-    !isHealthy && finding !== harm && !(failure && finding === "result unknown") && finding,
+    tone === "good" && figures.length === 0 && describeFreshIndexReads(result),
     tone === "good" && describeSmallSample(facts),
     describeCapacity(result, finding, tone),
   ];
-  const known = [...leading, ...trailing].filter(Boolean).join("; ");
-  const figures = earlyStop ? [] : listNamedFigures(run, result, known);
+  const clauses = leading.filter((text) => typeof text === "string");
+  for (const figure of figures) {
+    // A finding that states the figure takes its place, so that all cases have the same order.
+    const text = worst && isStatedIn(worst, figure) ? worst : figure.clause;
+    if (!clauses.some((each) => isStatedIn(each, figure))) clauses.push(text);
+  }
   const isMissed = checks.some((each) => each.expectation === "broken") || verdict === "broken";
   return {
     tone: isMissed || tone === "bad" ? "bad" : unmet || verdict === "unknown" ? "unknown" : tone,
-    text: [...leading, ...figures, ...trailing].filter(Boolean).join("; "),
+    text: [...new Set([...clauses, worst, ...trailing])].filter(Boolean).join("; "),
     kind: stated[0]?.aspect ?? tone,
     expectations: !unmet && checks.some(isOwnExpectation) && "meets the expectations",
   } as const;
 }
 
-/** The table has the others. */
-const maxNamedFigures = 3;
-
-/** @param known the other clauses, whose figures are not repeated */
-function listNamedFigures(run: RunResult, result: CaseResult, known: string): readonly string[] {
-  const { properties, measures, facts } = result;
-  const limited = properties.flatMap((check) =>
-    isOwnExpectation(check) && check.expectation === "holds" && check.limit
-      ? { label: check.limit.subject, texts: [describeMeasuredValue(check, result)!] }
-      : [],
-  );
-  const named = listMetricColumns(run, run.lead?.metrics ?? []).flatMap((column) => {
-    const { heading, metric = "", describe } = column;
-    const cell = describe(result);
-    if (cell === undefined) return [];
-    const zones = facts.zoneLatencies?.find((each) => each.metric === metric);
-    if (zones) return { label: lowerFirst(heading), texts: [describeZoneRange(zones)] };
-    const value = Object.hasOwn(measures, metric) ? [formatMetric(metric, measures[metric]!)] : [];
-    return { label: lowerFirst(heading), texts: [cell.brief ?? lowerFirst(cell.text), ...value] };
-  });
-  const figures = [...groupBy([...limited, ...named], ({ label }) => label).values()]
-    .map(([first]) => first!)
-    .filter(
-      ({ texts }) => !texts.some((text) => known.includes(` ${text}`) || known.startsWith(text)),
-    )
-    .slice(0, maxNamedFigures)
-    .map(({ label, texts }) => `${label}: ${texts[0]}`);
-  const { throughput } = facts;
-  return throughput === undefined
-    ? figures
-    : [...figures, `served ${plainText(throughput)} requests/s`];
-}
-
-/** The median of all clients would describe none of them. */
-function describeZoneRange({ kind, medians }: ZoneLatencies): string {
-  const [min, max] = [Math.min, Math.max].map((pick) => lengthText(pick(...Object.values(medians))));
-  return `${min} to ${max}, by ${kind === "zone" ? kind : "Region"}`;
+/** The label of a healthy case with a GSI has only its lag. */
+function describeFreshIndexReads(result: CaseResult): string | undefined {
+  const index = result.facts.queries?.find(({ source }) => source === "index");
+  const isFresh = describeLag(result) && index?.stale === 0 && !index.lacksEvidence;
+  return isFresh ? "no stale index reads seen" : undefined;
 }
 
 /** Adds what the finding does not say about the table's capacity. */
@@ -143,8 +134,7 @@ function describeCapacity({ capacity, facts }: CaseResult, finding: string, tone
     const text = isUnknown ? unknownCapacity : describeCapacityFailure(facts);
     return text === finding ? undefined : text;
   }
-  // Throttled attempts raise the question, and a healthy case has no other answer.
-  if (!capacity?.isYes || (tone !== "good" && !facts.requests?.throttledAttempts)) return undefined;
+  if (!capacity?.isYes || tone !== "good") return undefined;
   return facts.consumers?.length
     ? "the table and its consumers sustain this load"
     : "the table sustains this load";

@@ -1,9 +1,10 @@
 /** Finds what distinguishes cases whose answers would read alike. */
 
-import { dollarText, lengthText, shareText } from "../../sim/parts/text/number-text.ts";
+import { dollarText, lengthText, plainText, shareText } from "../../sim/parts/text/number-text.ts";
 import { getMetricLabel } from "../metrics/metric-labels.ts";
 import type { OutageFacts } from "../results/incident.ts";
 import type { CaseResult } from "../results/run-result.ts";
+import { hasFigure } from "./findings.ts";
 
 interface Figure {
   readonly label: string;
@@ -14,7 +15,7 @@ interface Figure {
 }
 
 const share = { format: shareText, resolution: 0.01 };
-const delay = { format: (value: number) => lengthText(value), resolution: 1e6 };
+const delay = { format: (value: number) => lengthText(value), resolution: 5e5 };
 
 const getLength = (outage: OutageFacts | undefined) => outage && outage.until - outage.from;
 
@@ -40,11 +41,19 @@ const figures: readonly Figure[] = [
   ...latencies.map(
     (name): Figure => ({
       label: getMetricLabel(name),
-      read: ({ measures }) => measures[name]?.value,
+      // During an outage, a percentile only shows how many requests waited for its end.
+      read: ({ measures, facts }) =>
+        (facts.outage ?? facts.localOutage) ? undefined : measures[name]?.value,
       format: (milliseconds) => lengthText(1_000 * milliseconds),
       resolution: 2,
     }),
   ),
+  {
+    label: "sustained rate",
+    read: ({ facts }) => facts.overloads?.[0]?.supply,
+    format: (value) => plainText(value),
+    resolution: 0,
+  },
   {
     label: "cost per month",
     read: ({ capacity }) => capacity?.monthlyCost,
@@ -53,8 +62,11 @@ const figures: readonly Figure[] = [
   },
 ];
 
-/** Two values read alike unless one is at least this many times the other. */
-const minRatio = 1.5;
+/** Two figures read alike below the first ratio, and another is worth stating from the second. */
+const [distinctRatio, notableRatio] = [1.25, 2];
+
+const getRatio = (one = Number.NaN, other = Number.NaN, resolution = 0): number =>
+  (Math.max(one, other) + resolution) / (Math.min(one, other) + resolution);
 
 interface Draft {
   readonly result: CaseResult;
@@ -63,23 +75,34 @@ interface Draft {
   readonly kind: string;
 }
 
-/** Returns the figure in which a case differs most from those whose answers read like its own. */
-export function describeDifference(own: Draft, all: readonly Draft[]): string | undefined {
+/**
+ * Returns the figure in which a case differs most from those whose answers read like its own.
+ *
+ * @param named the metrics that the answers state
+ */
+export function describeDifference(
+  own: Draft,
+  all: readonly Draft[],
+  named: readonly string[] = [],
+): string | undefined {
+  const { measures } = own.result;
   const values = figures.flatMap((figure) => {
     const value = figure.read(own.result);
     return value === undefined ? [] : { ...figure, value, text: figure.format(value) };
   });
   const differences = all
     .filter((other) => other !== own && other.kind === own.kind)
+    .filter(({ result }) =>
+      named.every(
+        (it) => !(getRatio(measures[it]?.value, result.measures[it]?.value) >= distinctRatio),
+      ),
+    )
     .flatMap(({ result }) => {
       const large = values
-        .map((each) => {
-          const ratio = (each.value + each.resolution) / (each.read(result)! + each.resolution);
-          return { ...each, ratio: Math.max(ratio, 1 / ratio) };
-        })
-        .filter(({ ratio }) => ratio >= minRatio);
-      return large.some(({ text }) => own.text.includes(text)) ? [] : large;
+        .map((it) => ({ ...it, ratio: getRatio(it.value, it.read(result), it.resolution) }))
+        .filter(({ ratio }) => ratio >= distinctRatio);
+      return large.some(({ text }) => hasFigure(own.text, text)) ? [] : large;
     });
   const [largest] = differences.sort((one, other) => other.ratio - one.ratio);
-  return largest && `${largest.label}: ${largest.text}`;
+  return largest && largest.ratio >= notableRatio ? `${largest.label}: ${largest.text}` : undefined;
 }

@@ -113,15 +113,20 @@ const missed: Sketch = {
   checks: [
     check("met"),
     check("control", { kind: "figure", ...predicted }),
-    check("lag", { kind: "figure", verdict: "broken", metric: "indexLagMax", reason: "too long" }),
+    check("lag", {
+      kind: "figure",
+      verdict: "broken",
+      metric: "indexLagMax",
+      limit: { subject: "lag", measured: "9 ms", range: "at most 5 ms" },
+    }),
   ],
 };
 
 testRule("a healthy case claims only what was checked", label, [
-  [missed, "degraded: A metric missed its target (lag: too long)"],
+  [missed, "degraded: Lag: 9 ms, but must be at most 5 ms"],
   [
     { ...missed, lags: [lag("index", 9e3, { assumedBy: ["delay"] })] },
-    /too long, with an assumed delay\)$/,
+    /9 ms with an assumed delay, but/,
   ],
   [
     { metrics: { writeLatencyBeforeFaultsP99: 2, writeLatencyDuringFaultsP99: 30 } },

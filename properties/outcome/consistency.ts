@@ -171,8 +171,10 @@ function describeMissingEvidence(result: MeasuredCase, facts: CaseFacts): Outcom
   const hasReads =
     facts.queries !== undefined ||
     ["strong", "eventual"].some((type) => readMetric(result, `${type}ReadAttemptsServed`) > 0);
-  return { tone: "unknown", text: hasReads ? "No reads of written items" : "No reads" };
+  return { tone: "unknown", text: hasReads ? "No reads of written items" : noReads };
 }
+
+export const noReads = "No reads";
 
 const repeatCause = "clients retried after a response was lost";
 

@@ -16,7 +16,7 @@ import { describeCheckStatus, describeVerdict, explainVerdict, isLesson } from "
 
 testRule("a verdict mentions predictions only if the author made some", fromRun(describeVerdict), [
   [[{}], { verdict: "broken" }, "Unexpected failure"],
-  [[{}], { verdict: "unknown" }, "Inconclusive"],
+  [[{}], { verdict: "unknown" }, "Unknown"],
   [
     [{}, { checks: [check("x"), check("p99", { kind: "figure" })] }],
     {},
@@ -46,7 +46,7 @@ testRule("a verdict that holds explains a bad outcome", fromRun(explainVerdict),
     /as configured in the control case "B"/,
   ],
   [[{ checks: [violated("loss", allowed)] }], {}, /allows this outcome, because w is 1/],
-  [[{}, { failsCapacity: "later" }], { lead: { cases: [1] } }, /do not cover capacity or cost/],
+  [[{}, { failsCapacity: "later" }], { lead: { cases: [1] } }, /do not cover capacity/],
 ]);
 
 const marked = (verdict: Verdict, text: string, rank: number) => ({

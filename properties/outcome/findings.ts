@@ -37,6 +37,14 @@ export const formatProblem = ({ text, cause }: Pick<Problem, "text" | "cause">):
 export const nameProblem = ({ text }: Problem): string =>
   text.replace(/^(at least )?[<\d][\d,.]*(\s%)?\s(of\s)?| by (up to|at least) .*/, "");
 
+/** True if the text has this figure, and not merely a longer number that contains its digits. */
+export const hasFigure = (text: string, figure: string): boolean =>
+  new RegExp(`(?<![\\w.,])${toPlain(figure).replaceAll(/[^\w ]/g, "\\$&")}(?![.,]?\\d)`).test(
+    toPlain(text),
+  );
+
+const toPlain = (text: string): string => text.replaceAll("\u00a0", " ");
+
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** Leaves an acronym such as "GSI" unchanged. */

@@ -37,7 +37,7 @@ testRule("the main case does not hide another case's problem", headline, [
     { lead: { cases: [1] } },
     'bad: Available and consistent in the case "B". In the case "A": 2 writes lost',
   ],
-  [[{ bursts: [burst] }, lossy], {}, /100 WCU\) in the case "A"/],
+  [[{ bursts: [burst] }, lossy], {}, /burst capacity in the case "A"/],
   [
     [linearizable, { checks: [violated("loss", predicted)] }],
     {},
@@ -46,7 +46,7 @@ testRule("the main case does not hide another case's problem", headline, [
   [
     [missed, lossy, down],
     broken,
-    'degraded: A metric missed its target in the case "A". In the case "C": writes unavailable for 3 s',
+    'degraded: A check failed in the case "A". In the case "C": writes unavailable for 3 s',
   ],
   [[missed, lossy, failing(failure("failed", 20))], broken, /"C": 2 % of requests failed$/],
   [[missed, lossy], broken, /"B": 2 writes lost$/],
@@ -101,15 +101,15 @@ testRule(
   "a capacity answer leaves out permitted stale reads and the limit that it names itself",
   headline,
   [
-    [[stale(0.1)], { ...capacity(true), ...subject() }, "good: Yes"],
-    [[{ checks: [violated("staleness")] }], capacity(true), "bad: Yes, but staleness violated"],
-    [[{}], capacity(false, { isUnknown: true }), "unknown: Unknown"],
+    [[stale(0.1)], { ...capacity(true), ...subject() }, "good: Served all 1,000 requests"],
+    [[{ checks: [violated("staleness")] }], capacity(true), "bad: Staleness violated"],
+    [[{}], capacity(false, { isUnknown: true }), "unknown: Whether this load can be sustained is unknown"],
     [
       [{ ...failing(failure("throttled", 20)), throttling: [limit()] }],
       capacity(false),
-      "degraded: No: 2 % of requests throttled",
+      "degraded: 2 % of requests throttled",
     ],
-    [[{}, lossy], { ...capacity(true), lead: { cases: [1] } }, "good: Yes (case: A)"],
+    [[{}, lossy], { ...capacity(true), lead: { cases: [1] } }, "good: Served all 1,000 requests (case: A)"],
     [[lossy], capacity(true, { caseName: "A" }), "bad: 2 writes lost"],
     [[{ ...missed, ...lossy }], { ...capacity(true), ...broken }, "bad: 2 writes lost"],
   ],

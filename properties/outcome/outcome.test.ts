@@ -247,7 +247,7 @@ const examples: readonly (readonly [situation: string, result: CaseResult, label
   [
     "a prediction that fails unexpectedly",
     createCase({}, { verdict: "broken" }),
-    "degraded: A metric missed its target",
+    "degraded: A check failed",
   ],
   ["an undecided check", createCase({}, { verdict: "unknown" }), "unknown: Result unknown"],
   [
@@ -323,21 +323,21 @@ test("the headline covers the other aspects, but offers no reassurance after a l
   t.is(headline({ ...throttled, lost: 2 }), "2 writes lost; 48 % of requests throttled");
   t.regex(
     headline({ ...throttled, staleShare: 0.1 }),
-    /throttled; 10 % of .* stale \(served by .*\), no acknowledged writes lost$/,
+    /throttled; 10 % of .* stale, no acknowledged writes lost$/,
   );
 });
 
-test("a user's table keeps its Yes or No", (t) => {
+test("the outcome of a user's table follows its capacity answer", (t) => {
   const answer = (isYes: boolean, metrics = {}): string => {
     const capacity = { isYes, sentence: "", throttledShare: 0, missesTargets: false };
     return format(describeOutcome(createRun([createCase(metrics)], { capacity })));
   };
-  t.is(answer(true), "good: Yes");
-  t.is(answer(false), "degraded: No");
-  t.is(answer(false, throttled), "degraded: No: 48 % of requests throttled");
+  t.is(answer(true), "good: Served all 1,000 requests");
+  t.is(answer(false), "degraded: Served all 1,000 requests");
+  t.is(answer(false, throttled), "degraded: 48 % of requests throttled");
   t.is(
     answer(true, { overwrittenUpdates: 18 }),
-    "bad: Yes, but 18 updates overwritten (the last writer wins between Regions)",
+    "bad: 18 updates overwritten",
   );
 });
 

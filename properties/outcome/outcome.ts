@@ -151,10 +151,15 @@ export const listTableProblems = ({ problems }: CaseFindings) =>
 function labelCapacity(answer: RunCapacity, findings: CaseFindings, facts: CaseFacts): Headline {
   const problems = listTableProblems(findings);
   const { isYes, isUnknown, monthlyCost } = answer;
+  const { failsCapacity, overloads, laterFailure } = facts;
+  const observed = problems.map(({ text }) => text);
+  const hasOutlook = failsCapacity === "later" || (failsCapacity && (overloads ?? laterFailure));
+  const outlook = hasOutlook
+    ? new Set([describeCapacityFailure(facts), laterFailure ?? []].flat())
+    : [];
   const texts = [
     ...(isUnknown ? [unknownCapacity] : []),
-    ...(facts.failsCapacity === "later" ? [describeCapacityFailure(facts)] : []),
-    ...problems.map(({ text }) => text),
+    ...(failsCapacity === "later" ? [...outlook, ...observed] : [...observed, ...outlook]),
   ];
   return {
     label: capitalize(

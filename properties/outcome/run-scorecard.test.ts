@@ -136,7 +136,7 @@ testRule(
       choose("requestsServed"),
       like({
         name: "B",
-        detail: "Inconclusive",
+        detail: "Unknown",
         cells: [undefined],
         absence: "run stopped early, result unknown",
       }),

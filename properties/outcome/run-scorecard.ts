@@ -16,6 +16,7 @@ import {
   standardColumns,
 } from "./case-cells.ts";
 import { describeEarlyStop, examineCase } from "./case-outcome.ts";
+import { noReads } from "./consistency.ts";
 import { describeVerdict, isLesson } from "./expectations.ts";
 import { listMetricColumns } from "./metric-columns.ts";
 import { findEarlyStop } from "./outcome.ts";
@@ -71,8 +72,9 @@ export function showDifferences(table: Scorecard, isNamed: (heading: string) => 
     table.columns[at]!.startsWith(standardColumns.longestWait.heading) &&
     !isNamed(table.columns[at]!) &&
     table.rows.every(({ cells }) => !isProblem(cells[at]));
+  const hasNoReads = (at: number) => table.rows.every(({ cells }) => cells[at]?.text === noReads);
   const folded = foldUniformColumns(
-    omitColumns(table, isShortWait),
+    omitColumns(table, (at) => isShortWait(at) || hasNoReads(at)),
     (heading, cell) => !isNamed(heading) && !isProblem(cell),
   );
   return { ...folded, requiredColumns: folded.columns.findLastIndex(isNamed) + 1 };

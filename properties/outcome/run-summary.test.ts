@@ -31,22 +31,18 @@ testRule("a lesson adds a serious problem that its answer omits", fromRun(descri
 ]);
 
 testRule(
-  "the notes of an answer have its changes and missed capacity targets",
+  "the notes of an answer have its changes and a lack of capacity",
   fromRun((run) => [summarizeAnswer(run), ...listAnswerNotes(run)].join(" | ")),
   [
     [[{}], lesson, "The sentence. The cause."],
-    [[{ ...lossy, ...stale(0.1) }], { cause: "The cause." }, "2 writes lost. The cause."],
+    [[{ ...lossy, ...stale(0.1) }], {}, "2 writes lost."],
     [[lossy], { cause: "The cause.", explanation: "Why." }, "Why. 2 writes lost."],
     [[lossy], subject(), "Sync was slower; 2 writes lost."],
     [[lossy], { changes }, /\| Rate: doubled. \| Your options apply to every case/],
     [[lossy], { changes, controls: [] }, "2 writes lost. | Rate: doubled."],
     [[lossy], capacity(true, { caseName: "A" }), "2 writes lost."],
-    [[lossy], capacity(false, { caseName: "A" }), "2 writes lost. | Capacity answer: No."],
-    [
-      [lossy],
-      capacity(true, { caseName: "A", missesTargets: true }),
-      "2 writes lost. | Capacity answer: Yes.",
-    ],
+    [[lossy], capacity(false, { caseName: "A", sentence: "No. Why." }), "2 writes lost. | Why."],
+    [[{}], capacity(false, { sentence: "No. Why." }), "No. Why."],
   ],
 );
 

@@ -5,7 +5,7 @@ import { countOf } from "../../sim/parts/text/number-text.ts";
 import { getExplanation, isNo } from "../results/capacity-result.ts";
 import type { RunResult } from "../results/run-result.ts";
 import { isLesson } from "./expectations.ts";
-import { capitalize } from "./findings.ts";
+import { capitalize, hasFigure } from "./findings.ts";
 import { describeOutcome, formatDetail, formatHeadline, opensWithCapacity } from "./outcome.ts";
 import { describeUncheckedInRun } from "./unchecked-expectations.ts";
 
@@ -16,6 +16,17 @@ export function describeLesson(run: RunResult): readonly string[] | undefined {
   const detail =
     outcome.detail && `${outcome.detailCaseLabel ? "" : "Also: "}${formatDetail(outcome)}.`;
   return [run.sentence, run.cause, detail].filter((text): text is string => Boolean(text));
+}
+
+/** Returns the scenario's own answer. If that lacks the outcome's first figure, the outcome precedes its cause. */
+export function describeOwnAnswer(run: RunResult): string | undefined {
+  const { explanation, cause = "" } = run;
+  if (explanation === undefined || opensWithCapacity(run)) return explanation;
+  const { label } = describeOutcome(run);
+  const [figure] = /(?<![\w.,=:-])\d+([.,]\d+)*/.exec(label) ?? [];
+  if (figure === undefined || hasFigure(explanation, figure)) return explanation;
+  const result = explanation.slice(0, explanation.length - cause.length).trim();
+  return `${result} ${label}. ${cause}`.trim();
 }
 
 /** Returns the answer that the terminal prints above a brief scorecard. */

@@ -5,7 +5,9 @@ import { type UnservedKind, unservedWords } from "../../sim/client/unserved.ts";
 import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { countOf } from "../../sim/parts/text/number-text.ts";
+import type { Finding } from "../contracts/property.ts";
 import type { CaseFacts, RequestFacts, UnservedCount } from "../results/case-facts.ts";
+import type { CheckDescription, Verdict } from "../results/verdict.ts";
 import { describeThrottlingCauses } from "./throttling-text.ts";
 
 export interface UnservedGroup {
@@ -96,10 +98,27 @@ export function explainUnserved(group: UnservedGroup, facts: CaseFacts): string 
 }
 
 /** Explains a broken limit that counts unserved requests, if some of those were only waiting. */
-export function describeWaiting(requests: RequestFacts | undefined): string | undefined {
+function describeWaiting(requests: RequestFacts | undefined): string | undefined {
   const waiting = listUnserved(requests).find(({ kind }) => kind === "waiting");
   return (
     waiting &&
     `the limit counts ${countOf(waiting.count, "request")} ${waiting.phrase}, and a longer duration would show how they end`
   );
+}
+
+type Facts = Pick<CaseFacts, "requests"> | undefined;
+
+/** A limit counts waiting requests as not served, which is the safe side, but must say so. */
+export function explainWaitingInLimit(
+  { metric = "" }: CheckDescription,
+  verdict: Verdict,
+  facts: Facts,
+): string | undefined {
+  const isAffected = /served|availability|(?<!Attempt)Latency/i.test(metric);
+  return verdict === "broken" && isAffected ? describeWaiting(facts?.requests) : undefined;
+}
+
+export function noteWaiting(finding: Finding, check: CheckDescription, facts: Facts): Finding {
+  const note = explainWaitingInLimit(check, finding.verdict, facts);
+  return note ? { ...finding, reason: `${finding.reason}; ${note}` } : finding;
 }

@@ -2,12 +2,12 @@
 
 import { Fingerprint } from "../../sim/kernel/trace/fingerprint.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
-import { listWarnings } from "../outcome/case-warnings.ts";
 import {
   affectsOnlyTheRun,
   describeIdenticalRun,
   describeIdenticalValues,
 } from "../outcome/identical-runs.ts";
+import { listWarnings } from "../results/case-warnings.ts";
 import type { IdenticalRun } from "../results/run-result.ts";
 import type { CaseSample, RunSample, Variation } from "../results/study-result.ts";
 

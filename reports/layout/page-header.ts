@@ -6,6 +6,8 @@ import { type Markup, type MarkupPart, markup } from "../text/escape.ts";
 export interface PageAnswer {
   readonly tone: OutcomeTone;
   readonly label: string;
+  /** The author's own answer, which precedes the label. */
+  readonly opening?: string | undefined;
   /** Only "broken" makes the headline red. */
   readonly verdict?: Verdict | undefined;
   /** Follows the label on its line. */
@@ -52,7 +54,7 @@ export const renderScrollable = (name: string, content: MarkupPart): MarkupPart 
   markup`<div class="scrollable" tabindex="0" role="group" aria-label="${name}">${content}</div>`;
 
 export function renderAnswer(answer: PageAnswer): Markup {
-  const { tone, label, verdict, suffix, caseAnswers: cases = [], details = [] } = answer;
+  const { tone, label, opening, verdict, suffix, caseAnswers: cases = [], details = [] } = answer;
   const renderOutcome = (own: OutcomeTone, text: string) =>
     markup`<b class="outcome"><span aria-hidden="true">${toneSymbols[own]}</span> ${text}</b>`;
   const finding =
@@ -62,5 +64,5 @@ export function renderAnswer(answer: PageAnswer): Markup {
           markup`<dl class="case-answers">${cases.map((it) => markup`<dt class="is-${it.tone}">${renderOutcome(it.tone, it.name)}</dt><dd>${it.text}</dd>`)}</dl>`,
         )
       : markup`<p class="finding">${renderOutcome(verdict === "broken" ? "bad" : tone, label)}${suffix}</p>`;
-  return markup`<div class="result${verdict === "broken" && " broken"}">${finding}${details.map((text) => text && markup`<p class="answer">${text}</p>`)}</div>`;
+  return markup`<div class="result${verdict === "broken" && " broken"}">${opening && markup`<p class="answer">${opening}</p>`}${finding}${details.map((text) => text && markup`<p class="answer">${text}</p>`)}</div>`;
 }

@@ -66,9 +66,10 @@ function openWithExpectations({ layout, answer, expectationAnswer }: ResultSumma
       details: [label, ...(answer.details ?? [])],
     };
   if (label === undefined) return answer;
-  const { verdict = "holds", suffix, details = [] } = answer;
+  const { verdict = "holds", opening, suffix, details = [] } = answer;
   return {
     ...toVerdictAnswer(verdict, label),
+    opening,
     details: [markup`${toneSymbols[answer.tone]} ${answer.label}${suffix}`, ...details],
   };
 }

@@ -1,4 +1,4 @@
-import { listWarnings } from "../../properties/outcome/case-warnings.ts";
+import { listWarnings } from "../../properties/results/case-warnings.ts";
 import { getCaseLabel } from "../../properties/results/lead.ts";
 import type { RunResult } from "../../properties/results/run-result.ts";
 import { countOf } from "../../sim/parts/text/number-text.ts";

@@ -1,3 +1,4 @@
+import { listCaseAnswers } from "../../properties/outcome/case-answers.ts";
 import { describeVerdict, explainVerdict } from "../../properties/outcome/expectations.ts";
 import { findHeadlineIncident } from "../../properties/outcome/incidents.ts";
 import {
@@ -88,13 +89,21 @@ export function describeRunAnswer(result: RunResult, hasTables = false): PageAns
     [verdict]()
     .trim();
   const details = [
-    capacity ? getExplanation(capacity) : result.explanation,
     ...(hasTables ? [] : listAuthoredNotes(result)),
     checks,
     !capacity && !hasTables && result.capacity && getExplanation(result.capacity),
   ];
-  const word = capacity ? `${getAnswerWord(capacity)}. ` : "";
-  return { tone, label: word + label, verdict, suffix, details };
+  if (capacity === undefined)
+    return { tone, label, opening: result.explanation, verdict, suffix, details };
+  // The rows of harmed cases replace the label.
+  const opening = hasTables && listCaseAnswers(result).length > 0 ? capacity.sentence : undefined;
+  return {
+    tone,
+    label: `${getAnswerWord(capacity)}. ${label.split("; ")[0]}`,
+    opening,
+    verdict,
+    details: [!opening && getExplanation(capacity), ...details],
+  };
 }
 
 /** Renders the command that reproduces the run and, after a failure, commands to debug it. */

@@ -2,7 +2,6 @@
 
 import { describeAssumedValues } from "../../properties/outcome/assumed-values.ts";
 import { examineCase } from "../../properties/outcome/case-outcome.ts";
-import { listWarnings } from "../../properties/outcome/case-warnings.ts";
 import {
   countFailures,
   describeOutageScope,
@@ -22,6 +21,7 @@ import { describeThrottlingCauses } from "../../properties/outcome/throttling-te
 import { listTopologyRows } from "../../properties/outcome/topology-text.ts";
 import { listAuthoredNotes } from "../../properties/results/authored-notes.ts";
 import { getExplanation } from "../../properties/results/capacity-result.ts";
+import { listWarnings } from "../../properties/results/case-warnings.ts";
 import { getCaseLabel } from "../../properties/results/lead.ts";
 import type { RunResult } from "../../properties/results/run-result.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
@@ -81,11 +81,12 @@ export function listCaseNotes(
       if (cause === undefined) continue;
       const rank = tone === "bad" ? noteRanks.severeProblem : noteRanks.mildProblem;
       if (failure === "failed" && hasColumn("requestsServed")) add(cause, rank);
-      else {
-        // A scenario's own table may lack the figure of a lesser problem.
-        const text = hasAnswers || tone === "bad" ? nameProblem(problem) : problem.text;
-        add(formatProblem({ text, cause }), rank, failure === "failed" ? "note" : "cause");
-      }
+      else
+        add(
+          formatProblem({ text: nameProblem(problem), cause }),
+          rank,
+          failure === "failed" ? "note" : "cause",
+        );
     }
     const unexplained = shown.filter(({ cause }) => cause === undefined).map(formatProblem);
     if (unexplained.length > 0) add(unexplained.join(", "), noteRanks.severeProblem);

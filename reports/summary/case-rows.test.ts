@@ -49,7 +49,7 @@ test("the rows show served requests, throttled requests by limit, losses, latenc
 test("throttled attempts are shown even if every retry succeeded", (t) => {
   t.is(
     listRows({ requests: { ...requests, throttledAttempts: 12 } })[0],
-    "requests: 952 of 952 served, none failed; longest wait 30 s; 12 attempts throttled and retried",
+    "requests: 952 of 952 served; longest wait 30 s; 12 attempts throttled and retried",
   );
 });
 

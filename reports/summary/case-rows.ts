@@ -12,7 +12,7 @@ import { describeAssumedValues } from "../../properties/outcome/assumed-values.t
 import { standardColumns } from "../../properties/outcome/case-cells.ts";
 import { examineCase } from "../../properties/outcome/case-outcome.ts";
 import { describeFaults } from "../../properties/outcome/cause-text.ts";
-import { notLinearizable } from "../../properties/outcome/consistency.ts";
+import { noReads, notLinearizable } from "../../properties/outcome/consistency.ts";
 import {
   describeDeniedRetries,
   describeOutageScope,
@@ -26,6 +26,11 @@ import { listFindingRows } from "../../properties/outcome/finding-rows.ts";
 import { capitalize, lowerFirst } from "../../properties/outcome/findings.ts";
 import { describeRecurrences } from "../../properties/outcome/incidents.ts";
 import { findEarlyStop, type OutcomeEntry } from "../../properties/outcome/outcome.ts";
+import {
+  explainUnserved,
+  isDueToThrottling,
+  listUnserved,
+} from "../../properties/outcome/unserved-text.ts";
 import type { CaseFacts, LeadershipFacts } from "../../properties/results/case-facts.ts";
 import type { OutageFacts } from "../../properties/results/incident.ts";
 import type { Measure, Measures } from "../../properties/results/measure.ts";
@@ -51,7 +56,7 @@ export function listCaseRows(
     (facts.writes.acknowledged > 0 || loss !== undefined) && ["data loss", formatEntry(loss)],
     facts.writes.appliedTwice === 0 &&
       onlyCase.faults.length > 0 && ["increments", "none found to be applied twice"],
-    ["consistency", formatEntry(consistency)],
+    consistency?.text !== noReads && ["consistency", formatEntry(consistency)],
     problems.includes(notLinearizable) && ["", facts.linearizability!.reason],
     otherViolations !== undefined && ["other", formatEntry(otherViolations)],
   ];
@@ -94,7 +99,7 @@ const listCosts = ({ capacity }: CaseResult, price: Measure | undefined): readon
   ...(capacity?.costWarnings ?? []),
 ];
 
-/** Lists the cause of the outage, and the notes below the table. */
+/** Lists the causes of the outage and of unserved requests, and the notes below the table. */
 export function listCaseLines(result: CaseResult): readonly LabeledLine[] {
   if (findEarlyStop(result)) return [];
   const { facts } = result;
@@ -104,11 +109,19 @@ export function listCaseLines(result: CaseResult): readonly LabeledLine[] {
   const notes = [
     requests && describeDeniedRetries(requests),
     requests && describeOwnWriteConflicts(requests),
+    ...examineCase(result).problems.flatMap(
+      ({ aspect, cause }) => (aspect === "other" && cause) || [],
+    ),
     ...describeAssumedValues(facts),
     ...sdkVersions,
   ].filter((text) => text !== undefined);
   return [
     ...(phases ? [["cause", describeOutageScope(facts) + phases] as const] : []),
+    // The row of throttling names its limits.
+    ...listUnserved(requests).flatMap((group): LabeledLine[] => {
+      const cause = !isDueToThrottling(group) && explainUnserved(group, facts);
+      return cause ? [["cause", `requests ${group.phrase} (${cause})`]] : [];
+    }),
     ...notes.map((text) => ["note", text] as const),
   ];
 }
@@ -156,14 +169,10 @@ function listAvailability(
     : "";
   const outages = describeOutages(facts);
   const readOutage = describeReadOutage(facts);
-  const noFailures = failures.length === 0 ? ", none failed" : "";
   const longest = standardColumns.longestWait.describe(result);
   const wait = longest ? `; longest wait ${longest.text}` : "";
   const lines: readonly (Field | false)[] = [
-    [
-      "requests",
-      describeRequests(requests, "", isVerbose) + noFailures + wait + retries + conditions,
-    ],
+    ["requests", describeRequests(requests, "", isVerbose) + wait + retries + conditions],
     outages !== undefined && ["outage", outages],
     readOutage !== undefined && ["read outage", readOutage],
     !!leadership?.failovers && ["failovers", describeFailovers(leadership)],

@@ -73,12 +73,12 @@ test("only checks with an unexpected result are shown", (t) => {
   t.regex(render({ properties: [survived] }), /Expected to fail, but passed: survived/);
 });
 
-test("one inconclusive check stands for all of its case, and names that case", (t) => {
+test("one unknown check stands for all of its case, and names that case", (t) => {
   const text = render(
     { name: "first", properties: [passed] },
     { name: "second", properties: [undecided, { ...undecided, name: "another" }] },
   );
-  t.regex(text, /Inconclusive: undecided, in the case "second"/);
+  t.regex(text, /Unknown: undecided, in the case "second"/);
   t.notRegex(text, /another|first/);
 });
 

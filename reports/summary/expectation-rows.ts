@@ -1,7 +1,7 @@
 /** The table that opens a result, with one row for each expectation. */
 
 import { describeMeasuredValue } from "../../properties/outcome/expectations.ts";
-import { explainWaitingInLimit } from "../../properties/outcome/waiting-limits.ts";
+import { explainWaitingInLimit } from "../../properties/outcome/unserved-text.ts";
 import type { MeasuredCase, PropertyResult } from "../../properties/results/run-result.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { countOf } from "../../sim/parts/text/number-text.ts";

@@ -5,6 +5,7 @@ import { countChecks } from "../../properties/outcome/check-counts.ts";
 import { isLesson } from "../../properties/outcome/expectations.ts";
 import { opensWithCapacity } from "../../properties/outcome/outcome.ts";
 import { createCaseTable, createRunScorecard } from "../../properties/outcome/run-scorecard.ts";
+import { describeOwnAnswer } from "../../properties/outcome/run-summary.ts";
 import { describeUniform } from "../../properties/outcome/scorecard.ts";
 import { formatRunSetup } from "../../properties/outcome/setup-line.ts";
 import type { RunResult } from "../../properties/results/run-result.ts";
@@ -47,7 +48,7 @@ export function createRunLayout<Block = never>(
   const needsConsumers =
     isPage || isVerbose || (!scorecard && (first.facts.consumers ?? []).length > 1);
   return {
-    answer: result.explanation,
+    answer: caseAnswers.length > 0 ? result.explanation : describeOwnAnswer(result),
     caseAnswers,
     tables: [
       { expectations },

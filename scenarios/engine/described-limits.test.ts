@@ -146,13 +146,9 @@ for (const changes of [{ "client.sdk": "botocore-1.43" }, { "client.adaptiveRetr
 
 test("a scan that is under way when the workload ends reads all of its pages", (t) => {
   const load = { requests: { mix: { scan: 1 } }, itemBytes: 102_400, keys: keys(40) };
-  const { metrics, result } = runTable(
-    t,
-    {},
-    { ...load, rate: perSecond(4_000), length: seconds(0.001) },
-  );
+  const { metrics } = runTable(t, {}, { ...load, rate: perSecond(4_000), length: seconds(0.001) });
   t.is(metrics.itemsPerScan, 40);
-  t.regex(result.sentence, /^(\d+) of \1 requests served/);
+  t.is(metrics.requestsServed, 1);
 });
 
 test("every acknowledged write is read back, however many items the workload writes [slow]", (t) => {

@@ -7,11 +7,18 @@ import {
 } from "../../properties/contracts/system-checks.ts";
 import { type Workload, withDefaultReads } from "../../sim/client/workload/workload.ts";
 import { listReadLevels } from "./runner/prepare/read-levels.ts";
-import type { Case } from "./scenario.ts";
+import type { Case, Scenario } from "./scenario.ts";
 
-/** `addLevelToName` for the workloads of a file's case. */
-export const addCaseLevel = (name: string, { system, workload, tenants = [] }: Case): string =>
-  addLevelToName(name, system, [workload ?? [], tenants.map((each) => each.workload)].flat());
+/** `addLevelToName` for the workloads of a file's case, which can be those of its scenario. */
+export function addCaseLevel(
+  name: string,
+  each: Case,
+  scenario: Pick<Scenario, "workload" | "tenants">,
+): string {
+  const { workload = scenario.workload, tenants = scenario.tenants ?? [] } = each;
+  const workloads = tenants.length > 0 ? tenants.map((it) => it.workload) : [workload ?? []].flat();
+  return addLevelToName(name, each.system, workloads);
+}
 
 /** For example, "dynamodb" becomes "dynamodb:strong". A name that has a level stays as it is. */
 export function addLevelToName(

@@ -32,6 +32,8 @@ export type FileContent = NonNullable<ScenarioOrigin["content"]>;
 export interface MatrixColumn {
   readonly name: string;
   readonly source: Case;
+  /** The system's name with its level, for a column that several cases share. */
+  readonly systemLabel: string;
   readonly description: JsonObject;
   /** The expectations that can apply to any fault. */
   readonly expect: JsonObject;
@@ -155,7 +157,7 @@ export async function listColumns(
       each.label &&
       fillLabel(each.label, (it) => findValue(it, file!.controls, configured, configured[index]));
     const heading = each.column?.name ?? each.name ?? own.system;
-    const name = label || (fileCase ? heading : addCaseLevel(heading, each));
+    const name = label || (fileCase ? heading : addCaseLevel(heading, each, parsed));
     return [
       {
         name,
@@ -168,6 +170,7 @@ export async function listColumns(
           .filter((it) => isOwn(it) && !applied.includes(it))
           .map((it) => toUnchecked(it, "the matrix replaces the scenario's faults")),
         source: each,
+        systemLabel: addCaseLevel(own.system, each, parsed),
       },
     ];
   });
@@ -197,12 +200,9 @@ export function mergeIdenticalColumns(columns: readonly MatrixColumn[]): readonl
   if (groups.length === columns.length) return columns;
   const labels = labelGroups(groups.map((group) => group.map(({ caseName }) => caseName!)));
   return groups.map((group, index) => {
-    const [system] = toList(group[0]!.description.systems);
     return {
       ...group[0]!,
-      name:
-        labels?.[index] ??
-        addCaseLevel(`${isObject(system) ? system.system : system}`, group[0]!.source),
+      name: labels?.[index] ?? group[0]!.systemLabel,
       unused: group.flatMap(({ unused }) => unused),
     };
   });

@@ -7,11 +7,17 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import test, { type ExecutionContext } from "ava";
+import { checkAnswerLayout } from "../../cli/commands/run/answer-layout.test-helper.ts";
 import { renderShortResult } from "../../cli/commands/run/sample-result.test-helper.ts";
 import { memoryIo } from "../../cli/memory-io.test-helper.ts";
 import { createPaint, renderParagraph } from "../../cli/terminal/terminal.ts";
 import { explainVerdict } from "../../properties/outcome/expectations.ts";
-import { describeOutcome, formatHeadline, toneSymbols } from "../../properties/outcome/outcome.ts";
+import {
+  describeOutcome,
+  findHeadlineAnswer,
+  formatHeadline,
+  toneSymbols,
+} from "../../properties/outcome/outcome.ts";
 import { toStandardCheck } from "../../properties/results/check-aliases.ts";
 import type { CaseResult, RunResult } from "../../properties/results/run-result.ts";
 import { installedPackage } from "../../scripts/paths.js";
@@ -82,16 +88,20 @@ function runGolden(
   });
   const head = `seed ${seed}  ${result.verdict}  ${result.fingerprint}`;
   // Store the answer once, because other seeds only change its numbers.
-  const answer = seed === 1 && result.cause !== undefined ? listAnswerLines(result) : [];
+  const answer =
+    seed === 1 && (result.cause ?? findHeadlineAnswer(result)) ? listAnswerLines(result) : [];
   return { text: [head, ...answer, ...cases, ""].join("\n"), events: result.events };
 }
+
+/** A new check would otherwise change every file. */
+const checkCounts = /\d+ checks? passed.*? skipped\./;
 
 function listAnswerLines(result: RunResult): readonly string[] {
   const outcome = describeOutcome(result);
   return [
     `  answer: ${result.sentence}`,
     `  outcome: ${toneSymbols[outcome.tone]} ${formatHeadline(outcome)}`,
-    `  verdict: ${result.verdict} — ${explainVerdict(result)}`,
+    `  verdict: ${result.verdict} — ${explainVerdict(result).replace(checkCounts, "N checks passed.")}`,
   ];
 }
 
@@ -112,6 +122,7 @@ function requireShortTrueOutput({ answer, question }: Scenario, result: RunResul
     result.scenario === "hot-partition" &&
       lines.filter((line) => line.includes(": throttled (")).length !== 1 &&
       "the limit is not named exactly once",
+    ...checkAnswerLayout(shown, describeOutcome(result).label),
     words > 500 && `the output has ${words} words`,
     lines.some(({ length }) => length > 100) && "a line is too wide",
     result.cases.some(({ facts }) => facts!.writes.checked < facts!.writes.acknowledged) &&

@@ -49,7 +49,7 @@ Gave up both
   note   The results with ✖ violate no guarantee at these settings.
 
 Outages and setups: --verbose
-verdict: holds
+verdict: holds — 144 checks passed (2 not guaranteed), 7 skipped.
 report: out/report.html
 replay: npx quorate compare cp-vs-ap --seed 1
 `;

@@ -93,7 +93,7 @@ const examples = formatExamples(
     output: [
       "…",
       "Gave up availability (CP)",
-      "  dynamodb …",
+      "  dynamodb:strong …",
       "…",
       "report: store/compare-cp-vs-ap/…",
       "…",

@@ -4,7 +4,7 @@ import { createTestCli } from "../../commands.test-helper.ts";
 
 for (const listed of ["dynamodb, dynamo", "postgres"])
   for (const seed of ["--seed", "--seeds"])
-    test(`compare ${seed} of a file for ${listed} is undecided if --max-events stops it`, async (t) => {
+    test(`compare ${seed} of a file for ${listed} is unknown if --max-events stops it`, async (t) => {
       const { type, directory } = createTestCli(t);
       writeFileSync(
         `${directory}/f.yaml`,

@@ -66,7 +66,7 @@ for (const [table, load, limit, code] of [
     const file = `${table}\nworkload: { ${load}, writes: 100% }\nduration: 10s\nexpect: { metrics: { ${limit} } }`;
     const result = await withFile(t, file).run("run a.yaml --quiet");
     t.is(result.code, code, result.text);
-    t.regex(result.text, /capacity answer: No\./);
+    t.regex(result.text, /^outcome: .*annot last: /);
   });
 
 test("a repeating burst whose mean fits passes, wherever the run ends [check]", async (t) => {
@@ -74,9 +74,9 @@ test("a repeating burst whose mean fits passes, wherever the run ends [check]", 
     t,
     `${slowConsumer}\nworkload: { rate: "30/s:3s,1/s:8s,repeat", writes: 100% }\nduration: 14s\nexpect: { metrics: { ${lag} } }`,
   );
-  const result = await run("run a.yaml --quiet");
+  const result = await run("run a.yaml --json");
   t.like(result, { code: 0 });
-  t.regex(result.text, /capacity answer: Yes\./);
+  t.regex(result.text, /"isYes": true/);
   // The burst leaves 60 records, of which 9 go per second.
   t.regex((await run("plan a.yaml")).text, /^answer: Yes\..* catches up after 9\.67 s/);
 });
@@ -87,10 +87,10 @@ test("workers that the table has slowed down keep a limit on their throughput [s
       t,
       `table: { wcu: 50 }\nworkload: { clients: 1, workers: 2, writes: 100% }\nduration: 10s
 expect: { metrics: { writesAdmittedPerSecond: { min: ${min} } } }`,
-    ).run("run a.yaml --quiet --max-cost 100 --max-throttled 50%");
+    ).run("run a.yaml --json --max-cost 100 --max-throttled 50%");
   const result = await run(45);
   t.is(result.code, 0, result.text);
-  t.regex(result.text, /capacity answer: Yes\./);
+  t.regex(result.text, /"isYes": true/);
   // Only the table's first tokens raise the throughput above its capacity.
   t.is((await run(52)).code, 2);
 });

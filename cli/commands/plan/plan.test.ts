@@ -101,7 +101,7 @@ test("a throttled run answers no, on the page too, and keeps its verdict", async
   t.true(capacity.throttledShare > 0.5);
   const page = readFileSync(join(directory, "here/report.html"), "utf8");
   const header = page.slice(page.indexOf("<header"), page.indexOf("</header>"));
-  t.regex(header, /class="outcome">.*▲<\/span> No: [\d.]+\s% of requests throttled</);
+  t.regex(header, /class="outcome">.*▲<\/span> No\. [\d.]+\s% of requests throttled</);
   t.notRegex(header, /holds|✔|elections/);
 });
 

@@ -21,9 +21,13 @@ test("a short overload of one key names the partition's limit [slow]", async (t)
   t.is(code, 0);
   t.regex(
     text,
-    /outcome: ▲ Cannot last: one partition of table items needs 1,400 WCU and sustains 1,000; the load relied on burst capacity \(about 1,\d00 WCU, mostly on key-0, exceeded a partition's limit of 1,000 WCU\)/,
+    /outcome: ▲ Cannot last: one partition of table items needs 1,400 WCU and sustains 1,000; the load relied on burst capacity/,
   );
-  t.regex(read("out/report.html"), /relied on burst capacity.*once the saved capacity is spent/s);
+  t.regex(
+    text,
+    /burst about 1,\d00 WCU, mostly on key-0, exceeded a partition's limit of 1,000 WCU/,
+  );
+  t.regex(read("out/report.html"), /once the saved capacity is spent.*relied on burst capacity/s);
   const study = await run(t, createLoad(1_400, 1), "--seeds 1..1 --jobs 1 --no-report");
   t.regex(study.text, /outcome: ▲ The load relied on burst capacity/);
 });
@@ -37,7 +41,7 @@ test("a load above a table's provisioned capacity names that limit [slow]", asyn
   const file =
     "table: { wcu: 10, rcu: 10, start: in-service }\nworkload: { rate: 30/s, writes: 100% }\nduration: 3s";
   const { text } = await run(t, file, "--seed 1 --no-report");
-  t.regex(text, /relied on burst capacity \(about \d+ WCU exceeded table \S+ limit of 10 WCU\)/);
+  t.regex(text, /burst about \d+ WCU exceeded table \S+ limit of 10 WCU.*relied on burst capacity/);
 });
 
 test("flags that change the rate change the start of the table, in run and in plan [slow]", async (t) => {

@@ -95,10 +95,10 @@ test("the terminal and the page have a row for each limit, and the stored run re
   const { out } = await run("run sale.yaml --seed 1 --max-throttled 1% --max-cost 30 --out out");
   t.regex(out, /✖ requests throttled \(--max-throttled\) +at most 1 % +9\.08 % in 1 day +failed/);
   t.regex(out, /monthly cost \(--max-cost\) +at most \$30\.00 +\$24\.67 +met/);
-  t.regex(out, /1 failed unexpectedly/);
   t.regex(out, /^verdict: broken — "requests throttled at most 1 % \(--max-throttled\)" fails/m);
   const page = read("out/report.html");
   t.regex(page, /class="result broken"/);
+  t.regex(page, /1 failed unexpectedly/);
   t.regex(page, /<tr class="check off broken">.*\n<td><b>requests throttled at most 1 %/);
   t.regex(page, /<b>monthly cost at most \$30\.00/);
   t.regex(page, /id="replay">[^<]*--max-throttled 1% --max-cost 30</);
@@ -106,17 +106,17 @@ test("the terminal and the page have a row for each limit, and the stored run re
   t.regex((await run("replay out")).out, /recorded verdict +broken.*^identical/ms);
 });
 
-test("an undecided limit says what is missing", async (t) => {
+test("an unknown limit says what is missing", async (t) => {
   const { out } = await setUp(t).run("run open-cost.yaml --seed 1 --max-cost 900 --no-report");
-  t.regex(out, /\? monthly cost \(--max-cost\) .* undecided/);
+  t.regex(out, /\? monthly cost \(--max-cost\) .* unknown/);
   t.regex(out, /^verdict: unknown — .*--max-cost.*the plan leaves out the value of .*Open/m);
 });
 
-test("limits that have no capacity answer are undecided", async (t) => {
+test("limits that have no capacity answer are unknown", async (t) => {
   const { capacity: _, ...run } = await setUp(t).json("run seeded.yaml");
   const result = addCapacity(run, [undefined], { seed: 5, targets: { maxCost: 1 } });
   t.deepEqual([run.verdict, result.verdict], ["holds", "unknown"]);
-  t.regex(result.sentence, /no capacity answer/);
+  t.regex(result.limits![0]!.reason, /no capacity answer/);
 });
 
 test("a cost that rounds to its limit does not look met", async (t) => {

@@ -2,6 +2,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { createTestCli } from "../../commands.test-helper.ts";
+import { createCatalogCli } from "./stored-run.test-helper.ts";
 
 function withFile(t: ExecutionContext, text: string) {
   const { directory, type } = createTestCli(t);
@@ -61,8 +62,11 @@ cases:
   - { name: leader, faults: [{ at: 1s, crash: leader }] }
   - { name: follower, faults: [{ at: 1s, crash: follower }] }`;
   const out = await withFile(t, file)("--seed=1");
-  t.regex(out, /^✖ leader +Writes unavailable for .*; misses "write outage at most 1 s"\.$/m);
-  t.regex(out, /^● follower +Available.*; meets the expectations\.$/m);
+  t.regex(out, /^✖ leader +"write outage at most 1 s" fails; writes unavailable for /m);
+  t.regex(
+    out,
+    /^● follower +Write outage: none seen; available[^✖]*; meets\s+the\s+expectations\.$/m,
+  );
   t.regex(out, /^ +follower +crash: follower /m);
 });
 
@@ -83,4 +87,79 @@ cases:
   const back = "systems: [dynamodb]\ntable: { onDemand: true }\nduration: 1s\n";
   const cases = "cases: [{ name: today }, { name: fixed, table: { wcu: 1, rcu: 1 } }]";
   t.regex(await withFile(t, back + cases)("--seed=1"), /^▲ fixed /m);
+});
+
+test("a closed loop states its throughput, and no duration that it cannot know [slow]", async (t) => {
+  const { directory, type } = createTestCli(t);
+  writeFileSync(
+    join(directory, "a.yaml"),
+    `systems: [dynamodb]
+table: { wcu: 1000 }
+workload: { clients: 1, workers: 4, writes: 100%, itemBytes: 11KB, keys: sequential:60000, batch: 25 }
+duration: 1min`,
+  );
+  const { out, err } = await type("run", "a.yaml", "--seed=1", "--no-report");
+  // 1,000 WCU sustain 91 items of 11 KB per second.
+  t.regex(out, /^▲ dynamodb +Served 9\d(\.\d)? requests\/s; /m);
+  t.notRegex(out + err, /is unknown|may take/);
+});
+
+test("a file with one case opens with its answer, and has no second one", async (t) => {
+  const file = `systems: [dynamodb]
+table: { wcu: 100, indexes: [{ name: by-day, partitionKey: day, wcu: 10 }] }
+workload: { rate: 30/s, writes: 100%, keys: 50 }
+duration: 2s
+expect: { metrics: { requestsThrottled: { max: 0 } } }`;
+  const out = await withFile(t, file)("--seed=1");
+  t.regex(
+    out,
+    /^a\.yaml, seed 1\n\n\? dynamodb +"requests throttled at most 0" is unknown; cannot/,
+  );
+  t.regex(out, /^ {2}later +66\.6 % of requests would be throttled in 1 day/m);
+  t.regex(out, /^ {2}cost +\$71\.17 per month$/m);
+  t.notRegex(out, /answer:|undecided|inconclusive/i);
+  t.is(out.split("it was met").length, 2);
+});
+
+test("sustainability is unknown only if a limit depends on it", async (t) => {
+  const file = `systems: [dynamodb]
+table: { wcu: 100, rcu: 100 }
+workload: { rate: 10/s, writes: 100%, readBack: { after: 10ms } }
+duration: 1s
+`;
+  const limit = "expect: { metrics: { requestsThrottled: { max: 0 } } }";
+  t.notRegex(await withFile(t, file)("--seed=1"), /unknown/i);
+  t.regex(await withFile(t, file + limit)("--seed=1"), /can\s+be\s+sustained\s+is\s+unknown/);
+});
+
+test("the sentence in JSON is the text of the verdict, and a case's is its outcome", async (t) => {
+  const run = withFile(
+    t,
+    `systems: [dynamodb]
+table:
+  stream: new-image
+  consumers: [{ name: search, kind: archive, function: { fails-during: 1s..3s, retries: 0 } }]
+workload: { rate: 10/s, writes: 100% }
+duration: 4s`,
+  );
+  const { sentence, cases } = JSON.parse(await run("--seed=1 --json"));
+  t.regex(cases[0].sentence, /^\d+ stream records discarded\.$/);
+  t.is(
+    await run("--seed=1 --quiet"),
+    `outcome: ▲ ${cases[0].sentence.slice(0, -1)}\nverdict: holds — ${sentence}\n`,
+  );
+});
+
+test("the outcome of my-table has the overload and the cost, and only the answer says No", async (t) => {
+  const command = "run my-table --seed=1 --wcu=5 --rate=30/s --writes=1 --duration=2s --no-report";
+  const { out } = await createCatalogCli(t, {}).type(...command.split(" "));
+  t.is(out.match(/\bNo[.:]/g)?.length, 1);
+  t.regex(out, /^outcome: ▲ .*annot last: .* would be throttled in 1.day.*; \$2\.85 per month$/m);
+});
+
+test("the Yes of my-table does not hide lost data [slow]", async (t) => {
+  const command =
+    "run my-table --seed=1 --requests=read-then-put --keys=1 --duration=1s --no-report";
+  const { out } = await createCatalogCli(t, {}).type(...command.split(" "));
+  t.regex(out, /^Yes\. [^✖]*\n\n✖ dynamodb +\d+ updates lost/m);
 });

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import test, { type ExecutionContext } from "ava";
 import { timesThatOf } from "../../../properties/checks/figures/figures.ts";
+import type { CaseRecording } from "../../../properties/results/run-result.ts";
 import { planRun, runScenario } from "../../../scenarios/engine/run.ts";
 import { holds } from "../../../scenarios/engine/scenario.ts";
 import { consumer } from "../../../scenarios/engine/testing/consumer.test-helper.ts";
@@ -18,6 +19,12 @@ import { listCaseTasks, loadCaseRunner } from "./case-tasks.ts";
 
 const options = { seed: 1, mode: "fast", record: false } as const;
 const parameters = { scenario: "two-cases", seed: 1, changes: {}, mode: "fast" } as const;
+
+/** The sentence is written when the cases are combined. */
+const omitSentence = (each: CaseRecording) => ({
+  ...each,
+  result: { ...each.result, sentence: "" },
+});
 
 test("a case that is simulated first releases its thread until the earlier case is measured", async (t) => {
   const same = timesThatOf("first", "acknowledged", { atLeast: 1 }, "It is the same.", "a test");
@@ -36,7 +43,7 @@ test("a case that is simulated first releases its thread until the earlier case 
   t.is(expected.result.verdict, "holds");
   t.deepEqual(
     runs.map(({ recording }) => recording),
-    [...expected.cases],
+    expected.cases.map(omitSentence),
   );
 });
 
@@ -50,7 +57,7 @@ test("a worker runs a case only if it loads the same scenario", async (t) => {
     return loadCaseRunner(io, structuredClone(input) as never);
   };
   const { recording } = await (await load(twoCases))(0);
-  t.deepEqual(recording, runScenario(twoCases, options).recording.cases[0]);
+  t.deepEqual(recording, omitSentence(runScenario(twoCases, options).recording.cases[0]!));
   const runEdited = await load({ ...twoCases, cases: twoCases.cases.toReversed() });
   await t.throwsAsync(async () => runEdited(0), { message: /different scenario/ });
 });

@@ -14,9 +14,9 @@ const listCasesWithLosses = ({ result }: StoredRun): readonly CaseResult[] =>
   result.cases.filter(({ facts }) => facts!.writes.losses.length > 0);
 
 function assertLossesHaveCauses(t: ExecutionContext, text: string, cases: readonly CaseResult[]) {
-  for (const { count, cause } of cases.flatMap(({ facts }) => facts!.writes.losses)) {
+  for (const { cause } of cases.flatMap(({ facts }) => facts!.writes.losses)) {
     t.truthy(cause);
-    t.regex(text, new RegExp(`${count} \\w+ (lost|undone) \\(?${cause}`));
+    t.regex(text, new RegExp(`\\w+ (lost|undone) \\(?${cause}`));
   }
 }
 

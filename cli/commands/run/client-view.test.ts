@@ -72,10 +72,7 @@ expect: { maxOutage: 2s }`,
   t.true(from >= 5e6 && from < 5.2e6, `from ${from}`);
   t.is(until, findLongestGap(attempts, "bc").until);
   t.is(Math.round(until / 1e5), 170);
-  t.regex(
-    text,
-    /unavailable for (11\.[89]|12\.0) s on the majority side and unavailable or rolled back/,
-  );
+  t.regex(text, /unavailable for (11\.[89]|12\.0) s on the majority side and unavailable or rolled back/);
   t.is(code, 1);
   const rolledBack = listAcknowledgments(attempts, "a", 5e6, 55e6).length;
   t.like(facts.writes.losses, [{ kind: "rolled-back", count: rolledBack }]);
@@ -139,7 +136,8 @@ faults: [{ at: 5s, packet-loss: 10%, for: 20s }]
 duration: 30s`,
   );
   t.deepEqual([listItems(attempts)[0]!.finalValues, countRequests(attempts).total], [[684], 564]);
-  for (const text of [outcome, page]) t.regex(text, /✖ At least 120 increments applied twice/);
+  for (const text of [outcome, page])
+    t.regex(text, /✖ (dynamodb )?At least 120 increments applied twice/);
 });
 
 test("the outcome names an outage next to the failed requests", async (t) => {
@@ -156,12 +154,12 @@ faults: [{ at: 5s, slow-link: 200ms, between: [leader, followers], for: 10s }]`,
 });
 
 test("stale reads without a fault have the assumed clock error as their cause [slow]", async (t) => {
-  const { outcome, page } = await runFile(
+  const { text, page } = await runFile(
     t,
     "systems: [cassandra:QUORUM]\nsettings: { clockError: 10ms }\nworkload: { keys: 10, items: 0 }",
   );
-  for (const text of [outcome, page])
-    t.regex(text, /0\.4 % of reads stale \([^)]*assumed clockError=10ms/);
+  for (const each of [text, page])
+    t.regex(each, /0\.4 % of reads stale \([^)]*assumed clockError=10ms/);
 });
 
 test("the lost increments of a read-modify-write counter are data loss [slow]", async (t) => {

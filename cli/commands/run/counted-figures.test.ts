@@ -54,7 +54,7 @@ metrics: [staleReads]`;
 });
 
 test("gsi-lag mentions a full queue only if one throttled the table [slow]", async (t) => {
-  t.regex(await print(t, "run gsi-lag --seed 1"), /Throttling starts when the queue is full/);
+  t.regex(await print(t, "run gsi-lag --seed 1"), /A full queue throttles/);
   const text = await print(t, "run gsi-lag --seed 1 --set indexWcu=100");
   t.regex(text, /Updates queue for up to/);
   t.notRegex(text, /full queue|queue is full/);

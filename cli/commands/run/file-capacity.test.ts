@@ -39,8 +39,8 @@ test("a table that lives on burst capacity gets the answer of my-table [slow]", 
   });
   const { code, out } = await run("run a.yaml --seed 1 --system dynamodb --out run");
   t.is(code, 0);
-  t.regex(out, /^capacity answer: No\..*^outcome: ▲ /ms);
-  t.regex(readFileSync(join(directory, "run/report.html"), "utf8"), /Capacity answer: No\./);
+  t.regex(out, /^▲ dynamodb +Cannot last.*^ {2}later .*^outcome: ▲ /ms);
+  t.regex(readFileSync(join(directory, "run/report.html"), "utf8"), /This load cannot last: /);
   t.true((await json("run a.yaml --system dynamodb --rate 50/s")).capacity.isYes);
 });
 
@@ -161,7 +161,7 @@ test("a comparison has the capacity answer of a run [slow]", async (t) => {
   const { run } = withFile(t, overloaded.replace("dynamodb", "[dynamodb, postgres]"));
   const compare = async (flags: string) =>
     (await run(`compare a.yaml ${flags} --jobs 1 --no-report`)).out;
-  t.regex(await compare("--seed 1"), /capacity\s+answer:\s+No\./);
+  t.regex(await compare("--seed 1"), /This\s+load\s+cannot\s+last/);
   t.regex(await compare("--seeds 1..2"), /▲.*cannot sustain/);
 });
 

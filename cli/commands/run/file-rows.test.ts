@@ -21,7 +21,7 @@ test("a workload without writes passes, and has no write outage", async (t) => {
   t.notRegex(text, /write outage/);
 });
 
-test("the outcome names both limits if reads and writes are throttled", async (t) => {
+test("the result names both limits if reads and writes are throttled", async (t) => {
   const { text } = await run(
     t,
     `systems: dynamodb
@@ -29,7 +29,7 @@ table: {wcu: 6, rcu: 4}
 workload: {rate: 40/s, writes: 50%, reads: strong, items: 0}
 duration: 3s`,
   );
-  t.regex(text, /outcome: .*throttled \((?=[^)]* of 6 WCU)(?=[^)]* of 4 RCU)/);
+  t.regex(text, / throttling reads at .* of 4 RCU.* writes at .* of 6 WCU/);
 });
 
 test("a GSI that cannot keep up is a warning of back pressure [slow]", async (t) => {
@@ -41,7 +41,7 @@ workload: {rate: 20/s, writes: 1, items: 0}
 duration: 3s`,
   );
   t.regex(text, /the GSI's queue fills and writes to the table are throttled/);
-  t.regex(text, /outcome: .*a longer overload throttles the table's writes too/);
+  t.regex(text, /later [\d.]+ % of requests would be throttled in 1 day/);
 });
 
 test("failed conditions are counted beside the requests", async (t) => {
@@ -145,14 +145,13 @@ test("eventual reads are not called linearizable", async (t) => {
 
 const wordings: readonly (readonly [title: string, file: string, ...expected: RegExp[]])[] = [
   [
-    "a fault on several machines is plural, and a plan's caveats are printed",
+    "a fault on several machines is plural",
     `systems: dynamodb
 table: {}
 workload: {rate: 10/s}
 faults: [{at: 1s, kill: followers}]
 settings: {leaderLease: 4s}`,
     /and storage-\S+ were killed/,
-    /read the caveats.* Caveat: .*leaderLease/,
     /write latency [^(]*\(if served\)/,
   ],
   [
@@ -166,7 +165,7 @@ settings: {leaderLease: 4s}`,
 table: {wcu: 2}
 workload: {rate: 20/s, writes: 1}
 faults: [{at: 1s, outage: a, for: 3s}]`,
-    /outcome: ▲ [\d.]+ % of requests throttled \(at the table's .* not sent/,
+    /outcome: ▲ [\d.]+ % of requests throttled, .* not sent/,
   ],
   [
     "the share of index misses leaves out unchecked reads",
@@ -220,4 +219,14 @@ duration: 14s`,
   );
   // Only the first put of each of the three keys meets its condition.
   t.regex(text, /requests 18 of \d+ served.*still waiting.*; 15 writes failed a condition/);
+});
+
+test("--verbose has the caveats of the plan behind a table's cost [slow]", async (t) => {
+  const file = `systems: dynamodb
+table: {}
+workload: {rate: 10/s}
+faults: [{at: 1s, kill: followers}]
+settings: {leaderLease: 4s}
+duration: 8s`;
+  t.regex((await run(t, file, "--verbose")).text, /read the caveats.* Caveat: .*leaderLease/);
 });

@@ -12,7 +12,7 @@ test("the outcome is the same in the terminal, the JSON and the report", async (
   const { outcome } = JSON.parse(read("results.json"));
   const line = `outcome: ● ${outcome.label}\n`;
   t.true(out.includes(`${line}verdict: holds — `));
-  t.true(read("report.html").includes(`●</span> ${outcome.label}</b>`));
+  t.true(read("report.html").includes(`<dd>${outcome.label}.</dd>`));
   const json = await type("run", "all-well", "--seed", "1", "--json", "--no-report");
   t.deepEqual(JSON.parse(json.out).outcome, outcome);
 });
@@ -32,7 +32,10 @@ for (const [command, label] of [
   ["dynamo-shopping-cart", /\d+ (removed items came back|added items lost)/],
   ["global-table --main-only", /\d+ updates overwritten/],
   ["index-back-pressure --main-only", /throttled [\d.]+ % of writes/],
-  ["my-table --wcu 5 --rate 100/s:3s --writes 1", /^No: [\d.]+ % of requests throttled$/],
+  [
+    "my-table --wcu 5 --rate 100/s:3s --writes 1",
+    /^[\d.]+ % of requests throttled; \$[\d.]+ per month$/,
+  ],
 ] as const) {
   test(`no check mark stands next to the harm in ${command} [slow]`, async (t) => {
     const { type, directory } = createTestCli(t).with({ scenarios });

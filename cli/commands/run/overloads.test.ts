@@ -93,7 +93,7 @@ test("a last rate continues in the capacity answer only if it has no end [slow]"
     })("run a.yaml --seed 1 --max-throttled 0%");
   const { code, text } = await run("15/s");
   t.is(code, 1);
-  t.regex(text, /capacity answer: No.*33\.1 %/);
+  t.regex(text, /cannot last: .* later 33\.1 %/);
   t.is((await run("15/s:5s")).code, 0);
 });
 
@@ -118,7 +118,7 @@ test("a consumer that gets stuck in a finite job is not the table's fault either
     table: { function: "fails-on=key-1" },
     workload: { rate: "10/s:2s", writes: 1, keys: 2 },
   });
-  t.regex((await run("run a.yaml --seed 1")).text, /outcome: ▲ The stream consumer cannot/);
+  t.regex((await run("run a.yaml --seed 1")).text, /outcome: ▲ The stream consumer falls behind/);
   t.notRegex((await run("compare a.yaml --seed 1")).text, /not yet/i);
 });
 

@@ -120,11 +120,11 @@ test("a baseline on one seed gives a report with the difference, and the files o
   t.is((await run("replay o/report.html")).code, 0);
 });
 
-test("a file's capacity answer precedes its conclusion [slow]", async (t) => {
+test("a file's answer states a lack of capacity, and has a row for the cost [slow]", async (t) => {
   const { out } = await withFiles(t, { "a.yaml": `${healthy}table: { wcu: 1 }` }).run(
     "run a.yaml --no-report",
   );
-  t.regex(out, /^capacity answer: No.*\n\noutcome: .*\nverdict: .*\nreplay: .*\n$/m);
+  t.regex(out, /^▲ dynamodb .*cannot last: .*^ {2}cost +\$[\d.]+ per month$/ms);
 });
 
 test("an even network partition has the same CAP label in a run and a comparison [slow]", async (t) => {
@@ -146,7 +146,7 @@ test("an overview names an override, and a study says that a setting changed not
   const { run } = withFiles(t, { "a.yaml": healthy, "b.yaml": healthy });
   t.regex(
     (await run("run a.yaml b.yaml --set W=3 --no-report")).text,
-    /a\.yaml: [^?]*\? [^?]* note Changed settings: \w+=3\. note Your options apply to every case/,
+    /^a\.yaml [^?]* note Changed settings: \w+=3\. note Your options apply to every case/,
   );
   const { text } = await run("run leader-crash --vary electionTimeout=1s,3s --seed 1 --no-report");
   t.regex(text, /outcome: ▲ [^;]* did not change with electionTimeout/);
@@ -199,7 +199,7 @@ duration: 6s`,
   for (const command of ["run", "compare"])
     t.regex(
       (await run(`${command} a.yaml --no-report`)).text,
-      /✖ dynamodb \(CP\)|Gave up availability \(CP\) ✖ dynamodb/,
+      /✖ dynamodb:strong \(CP\)|Gave up availability \(CP\) ✖ dynamodb/,
     );
 });
 

@@ -76,7 +76,8 @@ duration: 20s`,
   const { lost, acknowledgedRolledBack } = result.cases[1].measures;
   const count = acknowledgedRolledBack.value;
   t.is(lost.value, count);
-  t.regex(out, new RegExp(`outcome: ✖ ${count} writes lost \\(rolled back[^✖]*? \\(case: mongodb`));
+  t.regex(out, new RegExp(`outcome: ✖ ${count} writes lost;[^✖]*? \\(case: mongodb`));
+  t.regex(out, /cause ✖ \S+ writes lost \(rolled back/);
   t.regex(out, /verdict: holds — .* The database allows this/);
   const mongodb = page.split('<article class="case"')[2]!.split("</article>")[0]!;
   t.true(mongodb.includes(">writes lost</dt>"));

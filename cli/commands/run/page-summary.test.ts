@@ -146,7 +146,7 @@ test("only a broken verdict makes the headline red, and each expectation has a r
   t.regex(html, /class="result broken"/);
   t.regex(
     getOpenText(html),
-    /✖ 2 of 3 expectations failed\. .* write outage at most 1 s 1\.97 s ✖ failed write p99 .* ✖ failed requests served at least 80 % 87\.3 % ✔ met/,
+    /✖ dynamodb .* 2 of 3 expectations failed\. .* write outage at most 1 s 1\.97 s ✖ failed write p99 .* ✖ failed requests served at least 80 % 87\.3 % ✔ met/,
   );
   t.deepEqual([...listOmissions(out, html)], []);
   const falsified = html.replaceAll("write p99", "latency").replaceAll("87.3", "88");

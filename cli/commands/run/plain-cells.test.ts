@@ -52,7 +52,7 @@ metrics: [longestOutage, staleReads]`;
 test.serial("each side has a column, with a range or without a length [check]", async (t) => {
   const second = await print(t, "run f.yaml --seed 2", partition);
   t.regex(second, /case \| write outage, majority side \| write outage, minority side/);
-  t.regex(second, /dynamodb \(CP\) \| \d+ ms to 2\.\d+ s \| 59\.\d s/);
+  t.regex(second, /dynamodb:strong \(CP\) \| \d+ ms to 2\.\d+ s \| 59\.\d s/);
   t.regex(second, /cassandra:ONE \(AP\) \| none seen \| none seen/);
   t.regex(
     await print(t, "run f.yaml --seed 3", partition),
@@ -137,7 +137,7 @@ test.serial("the longest wait of interactive transactions is that of a whole one
 workload: { rate: 30/s, requests: interactive-transaction, isolation: serializable, keys: 3, items: 3 }
 duration: 4s`;
   const text = (await print(t, "run f.yaml --seed 11", file)).replaceAll(/\s+/g, " ");
-  t.regex(text, /system \| postgres requests .* longest wait 1\.01 s for a transaction/);
+  t.regex(text, /▲ postgres .* requests .* longest wait 1\.01 s for a transaction/);
 });
 
 test.serial("metrics rejects a check that no case expects, and says what to do", async (t) => {

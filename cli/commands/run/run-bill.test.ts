@@ -134,5 +134,5 @@ test("a large table's bill does not depend on --no-report, and its outage is a l
   const { out } = await cli.type(...flags.split(" "));
   t.is((await cli.type(...flags.split(" "), "--no-report")).out, out);
   t.notRegex(out, /Storage grows/);
-  t.regex(out, /writes to at least \d+ of \d+\s+written\s+partitions/);
+  t.regex(out, /writes to at least \d+ of \d+\s+written\s+partitions/i);
 });

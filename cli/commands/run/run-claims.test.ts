@@ -30,7 +30,7 @@ test("a claim is shown with its statement, metrics, verdict and control run", as
   t.regex(out, /\n {4}all-well +holds +acknowledged \d+ +no control run\n {26}lost 0\n/);
   t.regex(
     out,
-    /\nF3 {2}A pre-vote, in which a follower polls .+\n {4}elections\.\n {4}all-well +holds +\d+ writes acknow/,
+    /\nF3 {2}A pre-vote, in which a follower polls .+\n {4}elections\.\n {4}all-well +holds +Available/,
   );
   t.regex(out, /\n {4}two-cases +holds +acknowledged \d+ +dynamodb, slow heartbeat:/);
   t.true(out.endsWith("\nverdict: holds — 2 of 2 claims demonstrated; no control run: W2.\n"));

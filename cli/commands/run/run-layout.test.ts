@@ -59,9 +59,9 @@ async function run(t: ExecutionContext, command: string): Promise<string> {
 
 for (const [name, command, maxWords] of [
   ["start", `${coreScenarios.join(" ")} --seed 7`, 550],
-  ["run-named", "leader-crash --seed 7", 220],
-  ["run-file", "failover.yaml --seed 1", 200],
-  ["failing", "slo.yaml --seed 1", 240],
+  ["run-named", "leader-crash --seed 7", 195],
+  ["run-file", "failover.yaml --seed 1", 195],
+  ["failing", "slo.yaml --seed 1", 235],
 ] as const)
   test(`${name} matches its snapshot, and has at most ${maxWords} words [golden topics] [slow]`, async (t) => {
     const out = await run(t, `${command} --report-only --out out`);
@@ -75,8 +75,8 @@ test("a failed run lists every expectation, and --verbose adds definitions and t
   const out = await run(t, "mixed.yaml --no-report");
   t.regex(out, /^✖ write p50 +at most 1 ms +[\d.]+ ms +failed$/m);
   t.regex(out, /^ {2}acknowledged writes survive .* met$/m);
-  t.regex(out, /^\? strong read p99 .* undecided$/m);
-  t.regex(collapseSpaces(out), /note strong read p99 .* is undecided: .* no such request/);
+  t.regex(out, /^\? strong read p99 .* unknown$/m);
+  t.regex(collapseSpaces(out), /note strong read p99 .* is unknown: .* no such request/);
   t.notRegex(out, /Expected:|100 keys/);
   const verbose = collapseSpaces(await run(t, "mixed.yaml --no-report --verbose"));
   t.regex(verbose, /setup DynamoDB.* 100 keys.*Expected: The metric "write p50"/);

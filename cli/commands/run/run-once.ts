@@ -210,7 +210,9 @@ function renderDetails(
     notes: describeBugs(request, result),
   });
   const text = renderLayout(layout, paint, width);
-  return verbose ? `${renderCaseDetails(result, paint, width)}\n${trimBlankLines(text)}` : text;
+  if (verbose) return `${renderCaseDetails(result, paint, width)}\n${trimBlankLines(text)}`;
+  // An answer follows its question directly.
+  return result.question ? trimBlankLines(text) : text;
 }
 
 const trimBlankLines = (text: string): string => text.replace(/^\n+|(?<=\n)\n+$/g, "");

@@ -11,8 +11,8 @@ test("a run prints its seed, then its checks, and finally the verdict and replay
   t.is(err, "");
   const lines = out.trimEnd().split("\n");
   t.is(lines[0], "all-well, seed 7");
-  t.regex(out, /^ {2}requests +(\d+) of \1 served, none failed; longest wait [\d.]+\sms$/m);
-  t.regex(out, /^\d+ checks passed, none skipped\. Details: --verbose$/m);
+  t.regex(out, /^ {2}requests +(\d+) of \1 served; longest wait [\d.]+\sms$/m);
+  t.regex(out, /^verdict: holds — \d+ checks passed, none skipped\. Details: --verbose$/m);
   t.true(
     lines.some((line) => /^report +store\/all-well\/20260101T000000.000Z\/report.html$/.test(line)),
   );

@@ -190,7 +190,7 @@ const examples = formatExamples(
     command: "npx quorate run leader-election --seed 7 --set lease=4s --quiet",
     output: [
       "outcome: ▲ A leader's crash left writes unavailable for 3.92 s…",
-      "verdict: holds — With lease=4s: No check failed. …",
+      "verdict: holds — With lease=4s: …",
     ],
   },
   {

@@ -10,7 +10,7 @@ const render = (result: RunResult): string =>
 const listLines = (text: string): readonly string[] => text.trim().split("\n");
 
 const findFault = (result: RunResult) =>
-  / setup \S+ (.*?\.) (No|\d+) checks? /.exec(collapseSpaces(render(result)))?.[1];
+  / setup \S+ (.*\.) ?$/.exec(collapseSpaces(render(result)))?.[1];
 
 const createLossyCase = (name: string, cause: string): Partial<CaseResult> => ({
   name,
@@ -52,7 +52,7 @@ test("no length limit removes a note", (t) => {
   const result = createResult(
     ...names.map((name) => createLossyCase(name, `the cause in ${name}`)),
   );
-  const countNotes = (text: string): number => text.split("3 writes lost").length - 1;
+  const countNotes = (text: string): number => text.split("writes lost").length - 1;
   const whole = render(result);
   // All cases share one answer, and each has its own note.
   t.is(countNotes(whole), 1 + 50);

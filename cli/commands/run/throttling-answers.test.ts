@@ -8,7 +8,7 @@ import { createTestCli } from "../../commands.test-helper.ts";
 async function print(t: ExecutionContext, file: string, command = "run", seed = 1) {
   const { directory, type } = createTestCli(t);
   writeFileSync(join(directory, "a.yaml"), file);
-  const { out, err } = await type(command, "a.yaml", "--seed", `${seed}`, "--no-report");
+  const { out, err } = await type(...command.split(" "), "a.yaml", `--seed=${seed}`, "--no-report");
   t.not(out, "", err);
   return out.replaceAll(/\s+/g, " ");
 }
@@ -30,11 +30,11 @@ test("a plan divides strong reads among the Regions that have clients", async (t
 
 test("a run does not compare the reads of all Regions with one Region's capacity [slow]", async (t) => {
   const fault = "faults: [{ at: 2s, isolate: us-west-2, for: 6s }]";
-  const isolated = await print(t, createStrongFile(20) + fault, "run", 92025);
+  const isolated = await print(t, createStrongFile(20) + fault, "run --verbose", 92025);
   t.regex(isolated, /throttling reads at the fallback rate .* about 1\d RCU/);
-  t.regex(isolated, /capacity answer: Yes\./);
+  t.regex(isolated, /note The table serves all /);
   const healthy = await print(t, createStrongFile(15));
-  t.regex(healthy, /capacity answer: Yes\..*outcome: ●/);
+  t.regex(healthy, /the table sustains this load.*outcome: ●/);
 });
 
 test("a yes that depends on retries names the overload [slow]", async (t) => {
@@ -43,8 +43,8 @@ table: { partitionKey: id, sortKey: day, indexes: [{ name: by-state, partitionKe
 workload: { rate: 5..30/s, requests: { query: 1, read-then-put: 2, get: 1 }, keys: 200, shards: 4, sortKeys: time, attributes: { state: 3 }, index: by-state, length: 10s }
 faults: [{ at: 1s, outage: b, for: 5s }]`;
   t.regex(
-    await print(t, file, "run", 92012),
-    /answer: Yes\. .* only with retries: .* 10 RCU, .* about 17 RCU\. That rate cannot last/,
+    await print(t, file, "run --verbose", 92012),
+    /note .* only with retries: .* 10 RCU, .* about 17 RCU\. That rate cannot last/,
   );
 });
 
@@ -54,7 +54,7 @@ table: { wcu: 1, rcu: 20 }
 workload: { rate: 10/s, requests: { transact-get: 2, scan: 1, read-then-put: 2 }, itemBytes: 3KB, keys: sequential:40, segments: 3, reads: strong }
 duration: 8s
 client: { attempts: 1 }`;
-  const out = await print(t, file, "run", 92023);
+  const out = await print(t, file, "run --verbose", 92023);
   t.regex(out, /were throttled, [^:]*: table my-table needs \d+ RCU .* In addition, [^.]* 12 WCU/);
   t.notRegex(out, /The main limit/);
 });
@@ -97,7 +97,7 @@ test("a bound on lost writes is unknown if unchecked writes could exceed it", as
     print(t, `${createWipeFile("1s")}expect: { metrics: { lost: { max: ${max} } } }`);
   t.regex(
     await bound(0),
-    /measured 0 to \d+, expected at most 0, but the survival of .*verdict: unknown/,
+    /verdict: unknown .*measured 0 to \d+, expected at most 0, but the survival of/,
   );
   t.notRegex(await bound(1_000), /but the survival/);
 });
@@ -120,10 +120,10 @@ faults:
   - { at: 1s, crash: leader, for: 1s }
   - { at: 8s, crash: routers, until: 10s }
 settings: { leadershipTransfer: false, capacityUpdateDelay: 1s, maxTtlDeletionDelay: 2s, ttlScanInterval: 1s }`;
-  const out = await print(t, file, "run", 93025);
+  const out = await print(t, file, "run --verbose", 93025);
   t.regex(
     out,
-    /outcome: [^:]*capacity of 1 WCU and later 150 WCU\), .*writes unavailable for 1\.81 s/,
+    /capacity of 1 WCU and later 150 WCU.*outcome: ▲ [\d.]+ % of requests throttled, [^:]*writes unavailable for 1\.81 s/,
   );
   t.regex(out, /has 1 provisioned\. Throttling continued after that limit changed to 150 WCU/);
   // One write of this zone waited while its others were throttled.
@@ -178,5 +178,5 @@ duration: 45s
 faults:
   - { at: 2s, crash: followers, for: 12s }`;
   const out = await print(t, fixedTopology + file, "run", 93030);
-  t.regex(out, /outcome: .*36\.3 % of requests rejected \(.* does not support/);
+  t.regex(out, /rejected \([^)]* does not support.*outcome: .*36\.3 % of requests rejected/);
 });

@@ -35,7 +35,10 @@ test("requests that waited for a failover are not called failed", async (t) => {
   const study = await run(t, withKeys({}), "--seeds", "2", "--no-report");
   t.regex(study.text, /still waiting/);
   t.notRegex(study.text, /(%|requests) failed/);
-  t.regex((await run(t, withKeys({ duration: "70s" }), ...once)).text, /served, none failed/);
+  t.regex(
+    (await run(t, withKeys({ duration: "70s" }), ...once)).text,
+    /(\d+) of \1 served; longest/,
+  );
 });
 
 test("waiting requests keep their released metrics and JSON fields", async (t) => {
@@ -71,7 +74,7 @@ test("a table does not hide the items that successful batches left unprocessed [
   t.regex(text, /setup DynamoDB, 130 requests\/s for 4 s/);
   t.regex(text, / n1 – [\d.]+ % left /);
   const single = await run(t, JSON.stringify(batches), ...once);
-  t.regex(single.text, /answer: No. 10 of 575 requests were left unprocessed /);
+  t.regex(single.text, /left unprocessed; cannot last: .* 565 of 575 served, 10 left unprocessed /);
   t.regex(text, /left unprocessed \(throttled within batches that succeeded, at the table's/);
   const [{ facts, measures }] = JSON.parse(read("o/results.json")).cases;
   const { count } = facts.requests.unserved.find(({ kind }: never) => kind === "unprocessed");
@@ -84,7 +87,7 @@ test("aborted transactions have a cause, which is not capacity", async (t) => {
   const workload = { rate: "50/s", requests: "transact-put", keys: 1, transactions };
   const file = { systems: "dynamodb", table: { partitionKey: "id" }, workload, duration: "2s" };
   const { text } = await run(t, JSON.stringify(file), ...once);
-  t.regex(text, /% of requests aborted \(transaction conflicts\)/);
+  t.regex(text, /cause requests aborted \(transaction conflicts\)/);
   t.notRegex(text, /cover capacity/);
 });
 

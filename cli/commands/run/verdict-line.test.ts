@@ -9,8 +9,8 @@ test("a loss that the database allows is stated once, and not all blamed on the 
   const file = new URL("../../../docs/example/isolated-region.yaml", import.meta.url);
   const cli = createCatalogCli(t, { "a.yaml": readFileSync(file, "utf8") });
   const { outcome, out } = await runAndStore(cli, "a.yaml --seed 7");
-  t.regex(outcome, /✖ 327 updates overwritten .*; even without faults: 239 updates overwritten/);
-  t.regex(out, /^verdict: holds — No check failed.* The database allows this outcome/m);
+  t.regex(outcome, /✖ 327 updates overwritten; .*; even without faults: 239 updates overwritten/);
+  t.regex(out, /^verdict: holds — \d+ checks passed.* The database allows this outcome/m);
   t.notRegex(out, /^verdict: .*333/m);
 });
 

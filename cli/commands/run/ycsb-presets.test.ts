@@ -13,10 +13,10 @@ async function run(t: ExecutionContext, ...flags: readonly string[]): Promise<st
 
 test("the hottest key of YCSB's workload A fits a partition at 30,000 requests per second [slow]", async (t) => {
   const preset = await run(t, "--workload", "preset:ycsb-a", "--scale", "30");
-  t.regex(preset, /capacity answer: Yes\./);
-  t.notRegex(preset, /throttled|cannot sustain|Assumed: [^.]*(rate|writes|keys) /);
+  t.regex(preset, / cost \$[\d,.]+ per month /);
+  t.notRegex(preset, /throttled|cannot (last|sustain)|Assumed: [^.]*(rate|writes|keys) /);
   const zipf = await run(t, "--rate", "30000/s", "--writes", "50%", "--keys", "zipf:0.99:1000");
-  t.regex(zipf, /capacity answer: No\./);
+  t.regex(zipf, /annot last: one partition|would be throttled/);
 });
 
 test("a plan's worst moment keeps the preset's distribution and requests [slow]", async (t) => {

@@ -2,7 +2,7 @@
 
 import { capitalize } from "../../../properties/outcome/findings.ts";
 import { toneSymbols } from "../../../properties/outcome/outcome.ts";
-import { quoteCheckLabel } from "../../../properties/results/lead.ts";
+import { getCaseLabel, quoteCheckLabel } from "../../../properties/results/lead.ts";
 import type { FailedCheck } from "../../../reports/summary/layout.ts";
 import { fuzzPrefix } from "../../../scenarios/engine/fuzz/prefix.ts";
 import { formatValues } from "../../../scenarios/engine/overrides/variants.ts";
@@ -49,13 +49,13 @@ function listFailures({ groups, matrix }: Summary, verbose?: boolean): readonly 
 /** Names the run and the check. The reason follows. */
 export function formatFailureHeading(group: FailureGroup, { plan, lines }: SearchResults): string {
   const { kind, scenario, case: caseName, property, label, shortest } = group;
-  const hasOneCase =
-    kind === "crash" ||
-    scenario === fuzzPrefix + caseName ||
-    lines.find((line) => line.scenario === scenario)?.samples?.length === 1;
+  const { samples = [] } = lines.find((line) => line.scenario === scenario) ?? {};
+  const hasOneCase = kind === "crash" || scenario === fuzzPrefix + caseName || samples.length === 1;
+  const cases = samples.map((each) => ({ ...each, name: each.case, system: each.system ?? "" }));
+  const own = cases.find(({ name }) => name === caseName);
   const run = [
     `Seed ${shortest.seed}${plan.scenarios.length > 1 ? ` of ${scenario}` : ""}`,
-    !hasOneCase && `case "${caseName}"`,
+    !hasOneCase && `case "${own ? getCaseLabel({ cases }, own) : caseName}"`,
     formatValues(shortest.variant?.values ?? {}),
     shortest.variant?.baseline && "without faults",
   ];

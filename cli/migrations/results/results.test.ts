@@ -45,7 +45,7 @@ const headlines: Readonly<Record<string, string>> = {
   "fixtures/result-0.2.0-rollback.json.gz":
     "245 writes lost (rolled back, because the surviving log did not have them); writes unavailable for 1.24 s, faults raised p99 read latency from 2.84 ms to 16.5 s (case: write concern w:1)",
   "fixtures/result-0.4.0-cut.json.gz":
-    "32 writes lost (rolled back, because the new primary had not received them); writes unavailable for 11.5 s on the majority side and 18.1 s on the minority side, reads unavailable for 18.6 s, 12.9 % of reads stale (the missed write was rolled back) (case: mongodb:w:1)",
+    "32 writes lost (rolled back, because the new primary had not received them); writes unavailable for 11.5 s on the majority side and 18.1 s on the minority side, reads unavailable for 18.6 s, 12.9 % of reads stale (case: mongodb:w:1)",
   "../../test/released/fuzz-0.2.0/run/results.json":
     "Available, but 18 reads returned conflicting versions; no acknowledged writes lost",
   "../../test/released/0.5.0/report.html.gz": "Available and consistent; only 27 requests",

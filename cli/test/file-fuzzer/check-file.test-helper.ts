@@ -1,5 +1,6 @@
 /** Applies the oracles to one scenario file, and shrinks a file that fails. */
 
+import { checkAnswerLayout } from "../../commands/run/answer-layout.test-helper.ts";
 import type { TestCli } from "../../commands.test-helper.ts";
 import { type FileData, listPaths, removePath } from "./file-data.test-helper.ts";
 import { type FileRun, runFile } from "./file-run.test-helper.ts";
@@ -25,6 +26,7 @@ const runOracles: Record<string, (run: FileRun) => Iterable<string>> = {
   ...itemOracles,
   incidents: checkIncidents,
   page: checkPage,
+  answer: ({ out, label }) => checkAnswerLayout(out, label),
 };
 
 export const oracleNames = [

@@ -16,6 +16,8 @@ export interface FileRun extends CommandOutput {
   readonly file: FileData;
   readonly seed: number;
   readonly result: RunResult;
+  /** The label of the outcome. */
+  readonly label: string;
   readonly cases: readonly CaseRun[];
   readonly reportPath: string;
   /** Runs a command on this or a changed file, with the same seed and by default without a report. */
@@ -72,6 +74,7 @@ export async function runFile(
     file,
     seed,
     result,
+    label: result.outcome.label,
     reportPath: join(folder, "report.html"),
     cases: result.cases.map((each, index) => ({
       ...each,

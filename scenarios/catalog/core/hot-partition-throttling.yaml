@@ -34,8 +34,8 @@ controls:
 
 answer:
   outcome: >-
-    the table served {writesServed of one hot key} of the writes to one key, and
-    {writesServed of key in 50 shards} with the key in {shards as shard}
+    the table throttled {throttledShare of one hot key} of the writes to one key, and
+    {throttledShare of key in 50 shards} with the key in {shards as shard}
   result:
     case: one hot key
     text: One key lives in one partition, which sustains 1,000 WCU after a brief burst.

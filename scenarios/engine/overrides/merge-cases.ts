@@ -53,7 +53,7 @@ export function mergeIdenticalCases(
       expect: mergeExpectations(group),
       ...mergeModifications(group),
       merged: {
-        label: labels?.[index] ?? addCaseLevel(group[0]!.system.name, group[0]!),
+        label: labels?.[index] ?? addCaseLevel(group[0]!.system.name, group[0]!, scenario),
         names: group.flatMap((each) => each.merged?.names ?? formatCaseName(each)),
       },
     })),

@@ -48,14 +48,15 @@ test("an increment overwritten by another Region is reported but violates no gua
   const { measures, sentence, verdict } = added(6_000_000, 6_000_000);
   t.is(measures.overwrittenUpdates?.value, 1);
   t.is(measures.lost?.value, 1);
-  t.true(sentence.startsWith("3 writes acknowledged, 1 update overwritten;"));
+  t.regex(sentence, /^1 update overwritten/);
   t.not(verdict, "broken");
 });
 
 test("sequential increments are all applied", (t) => {
   const { measures, sentence } = added(5_000_000, 10_000_000);
   t.is(measures.overwrittenUpdates?.value, 0);
-  t.true(sentence.startsWith("3 writes acknowledged, none lost (not guaranteed);"), sentence);
+  t.is(measures.lost?.value, 0);
+  t.regex(sentence, /^Available, no violation seen; not guaranteed/);
 });
 
 test("an overwritten increment is a lost write, whether or not a put preceded it", (t) => {

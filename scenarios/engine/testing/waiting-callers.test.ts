@@ -56,7 +56,7 @@ test("the latency of throttled requests includes their retries, and rejections a
   const refused = value("requestsRejected");
   t.true(refused > 0);
   t.is(value("requestsServed"), (value("requests") - refused) / value("requests"));
-  t.regex(sentence, /^\d+ of \d+ requests served, \d+ throttled \(TableWriteProvisionedThroughput/);
+  t.regex(sentence, /^[\d.]+ % of requests throttled/);
 });
 
 test("retries continue after the workload ends, so the Java SDK 2.57 completes requests that the JavaScript SDK abandons [slow]", (t) => {

@@ -36,7 +36,7 @@ test("a run that serves nothing is unknown and names the error, unless that is e
   t.regex(unexpected.sentence, /most often they failed \(unavailable\)/);
   const expected = await run(`${tooFewNodes}\nexpect: {metrics: {requestsServed: {max: 0%}}}`);
   t.is(expected.verdict, "holds");
-  t.regex(expected.sentence, /served no requests: most failed \(unavailable\)/);
+  t.regex(expected.cases[0]!.sentence, /100 % of requests failed/);
 });
 
 test("a comparison gives the reason for an unknown, and counts for a small sample", async (t) => {

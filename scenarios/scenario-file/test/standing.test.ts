@@ -132,7 +132,7 @@ duration: 1s
 answer: It ended with {loss}.`);
     t.is(sentence, `It ended with no acknowledged writes lost${suffix}.`);
     t.is(describeCaseOutcome(cases[0]!).label, `Available, no acknowledged writes lost${suffix}`);
-    t.true(cases[0]!.sentence.includes(`none lost${suffix};`));
+    t.true(cases[0]!.sentence.startsWith(`Available, no acknowledged writes lost${suffix};`));
   }
 });
 
@@ -188,7 +188,10 @@ for (const [invariant, file, seed] of [
     t.is(result.verdict, "holds");
     t.true(listAllowed(result.cases[0]!).includes(invariant));
     t.is(describeCaseOutcome(result.cases[0]!).tone, "bad");
-    t.regex(explainVerdict(result), /^No guaranteed check failed\. The database allows .* because/);
+    t.regex(
+      explainVerdict(result),
+      /1 failed as the database allows.*\. The database allows .* because/,
+    );
     t.is((await run(`${file}\nexpect: { holds: [${invariant}] }`, seed)).verdict, "broken");
   });
 }

@@ -45,7 +45,7 @@ test("a topic has its answer only while its seed and its controls are all that c
   const file = changed.state.file!;
   t.notRegex(file, /^answer:/m);
   t.is(changed.builtIn, "leader-election");
-  t.regex(changed.html.result, /or lease \(4\ss\)/);
+  t.regex(changed.html.result, /the old lease \(4\ss\)/);
   t.is((await load({ file: `# mine\n${file}` })).builtIn, "leader-election");
   for (const [from, to] of [
     ["60/s", "10/s"],

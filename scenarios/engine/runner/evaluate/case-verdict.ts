@@ -22,7 +22,7 @@ import {
 } from "../../../../properties/contracts/property.ts";
 import type { LevelSuggestion } from "../../../../properties/contracts/setup-checks.ts";
 import { checkLimit } from "../../../../properties/metrics/staleness/stale-shares.ts";
-import { noteWaiting } from "../../../../properties/outcome/waiting-limits.ts";
+import { noteWaiting } from "../../../../properties/outcome/unserved-text.ts";
 import type { Measures } from "../../../../properties/results/measure.ts";
 import type { PropertyResult } from "../../../../properties/results/run-result.ts";
 import type { SkippedCheck, Verdict } from "../../../../properties/results/verdict.ts";

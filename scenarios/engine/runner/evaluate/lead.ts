@@ -32,7 +32,7 @@ export function resolveLead(
 /** A user's own system may label its metrics. The result carries those labels in its lead. */
 function addSystemLabels(
   lead: Lead | undefined,
-  scenario: Pick<Scenario, "cases" | "file">,
+  scenario: Pick<Scenario, "cases" | "file" | "workload" | "tenants">,
   cases: readonly CaseResult[],
 ): Lead | undefined {
   const labels = scenario.cases
@@ -42,7 +42,10 @@ function addSystemLabels(
   for (const [index, each] of scenario.cases.entries()) {
     const name = each.column?.name;
     if (name === undefined) continue;
-    labels.push([cases[index]!.name, scenario.file?.hasCases ? name : addCaseLevel(name, each)]);
+    labels.push([
+      cases[index]!.name,
+      scenario.file?.hasCases ? name : addCaseLevel(name, each, scenario),
+    ]);
   }
   if (labels.length === 0) return lead;
   return { ...lead, labels: { ...Object.fromEntries(labels), ...lead?.labels } };
@@ -54,7 +57,7 @@ function addSystemLabels(
  * does.
  */
 export function chooseLead(
-  scenario: Pick<Scenario, "lead" | "cases" | "file">,
+  scenario: Pick<Scenario, "lead" | "cases" | "file" | "workload" | "tenants">,
   cases: readonly CaseResult[],
 ): Lead | undefined {
   const given = scenario.lead && resolveLead(scenario.lead, cases);

@@ -34,7 +34,7 @@ export function describeSimulatedCase(
   return {
     database: getTitle(prepared),
     ...(levels && { levels }),
-    ...(groups.length > 0 && describeLoad(groups)),
+    ...(groups.length > 0 && describeLoad(prepared)),
     ...(groups.length > 0 &&
       groups.every(({ workload }) => !workload.retries) && { hasNoRetries: true }),
     ...(assumed.length > 0 && { assumed }),
@@ -123,8 +123,17 @@ export function describeTotalRate(groups: readonly ClientGroup[]): string | unde
   return isOpen && periods.length === 1 ? formatLoad(periods) : undefined;
 }
 
-function describeLoad(groups: readonly ClientGroup[]): Pick<SimulatedCase, "load" | "duration"> {
-  const duration = describeDuration(groups);
+function describeLoad({ assembled }: PreparedCase): Pick<SimulatedCase, "load" | "duration"> {
+  const {
+    clientGroups: groups,
+    schedule,
+    phases: { loadEnds },
+  } = assembled;
+  const end = Math.max(...groups.map(({ until }) => until));
+  // The times of the faults would otherwise seem to contradict the length of the load.
+  const idle =
+    schedule.length > 0 && loadEnds > end ? `, then idle until ${lengthText(loadEnds)}` : "";
+  const duration = describeDuration(groups) + idle;
   const logs = groups.flatMap(({ workload: { arrivals } }) => ("log" in arrivals ? arrivals : []));
   if (logs.length === groups.length) {
     const count = logs.reduce((sum, { log }) => sum + log.times.length, 0);
@@ -133,14 +142,13 @@ function describeLoad(groups: readonly ClientGroup[]): Pick<SimulatedCase, "load
   const periods = listLoadPeriods(groups);
   if (periods.length === 1 || periods.length > maxListedPeriods)
     return { load: formatLoad(periods), duration };
-  const end = Math.max(...groups.map(({ until }) => until));
   const phases = periods.map((each, at) => {
     const load = formatLoad([each]);
     const isUnitStated = at > 0 && !each.workers && periods[at - 1]!.rate > 0;
     const length = lengthText((periods[at + 1]?.from ?? end) - each.from);
     return `${isUnitStated ? load.replace(/ requests?\/s/, "") : load} for ${length}`;
   });
-  return { load: phases.join(", then ") };
+  return { load: phases.join(", then ") + idle };
 }
 
 function describeLevels({ assembled: { system, clientGroups, deployment } }: PreparedCase) {

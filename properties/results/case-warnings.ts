@@ -1,4 +1,4 @@
-import type { CaseResult } from "../results/run-result.ts";
+import type { CaseResult } from "./run-result.ts";
 
 /** Lists each warning of a run once, with its cases unless it applies to all of them. */
 export function listWarnings(cases: readonly Pick<CaseResult, "name" | "warnings">[]): string[] {

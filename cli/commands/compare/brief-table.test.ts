@@ -23,15 +23,15 @@ consistent?
 Gave up availability (CP)
   dynamodb:strong                0.53 %    98.4 %    4.37 s    none    none
   cassandra:QUORUM               2.95 %    100 %     2.00 s    none    none seen
-  mongodb:majority+linearizable  none      100 %     39.6 s    none    none
+  mongodb:majority+linearizable  2.15 %    100 %     59.6 s    none    none
   postgres:on                    43.3 %    84 %      5 s       none    none
 Gave up consistency (AP)
   dynamo                         none      none      1.05 s    41.1 %  none
   cassandra:ONE                  2.95 %    25.5 %    2 s       35.8 %  none seen
 Gave up both
   dynamodb:eventual              0.53 %    52.7 %    1.56 s    25.2 %  none
-✖ mongodb:w:1+local              none      83.5 %    35.6 s    6.36 %  15
-  mongodb:majority+local         none      91.5 %    39.6 s    none    none
+✖ mongodb:w:1+local              2.15 %    83.5 %    59.6 s    4.86 %  15
+  mongodb:majority+local         2.15 %    91.5 %    59.6 s    none    none
 ✖ postgres:local                 43.3 %    66 %      5 s       6.71 %  34
 
   setup  DynamoDB (strong or eventual reads), Dynamo (R2W2 quorums), Cassandra

@@ -98,6 +98,8 @@ test("a column's level replaces that of the scenario's own case [slow]", async (
   t.deepEqual(systems["postgres:on"].setup.settings, {
     leaderLockTtl: "5s",
     leaderLockRenewalInterval: "1s",
+    lockService: "shared",
+    synchronousStandbys: "1",
   });
   t.true(systems["postgres:local"].acknowledgedRolledBack > 0);
 });

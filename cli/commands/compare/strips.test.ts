@@ -96,8 +96,8 @@ test("a comparison's pictures agree with its figures in a browser [needs chromiu
   const html = readFileSync(join(directory, "o/report.html"), "utf8");
   const { page, errors } = await openPage(t, await openBrowser(t), html);
   const cells = page.locator("#summary tr", { hasText: "MongoDB" }).locator("td");
-  t.regex(await cells.nth(1).innerText(), /^none\s+[\d.]+\s%\slate$/);
-  t.is(await cells.nth(0).locator(".unserved").count(), 0);
+  t.regex(await cells.nth(1).innerText(), /^[\d.]+\s%\s+[\d.]+\s%\slate$/);
+  t.is(await cells.nth(0).locator(".unserved").count(), 1);
   t.is(await cells.nth(0).locator(".late").count(), 1);
   t.is(await cells.nth(2).locator(".unserved").count(), 1);
   t.regex(

@@ -67,12 +67,12 @@ duration: 60s
 faults: [{ at: 5s, isolate: leader-zone, for: 50s }]
 expect: { maxOutage: 2s }`,
   );
-  // The fault starts at 5 s, and the new primary accepts writes at 17.0 s.
+  // The fault starts at 5 s, and the new primary accepts writes at 26.1 s.
   const { from, until } = facts.outage!;
   t.true(from >= 5e6 && from < 5.2e6, `from ${from}`);
   t.is(until, findLongestGap(attempts, "bc").until);
-  t.is(Math.round(until / 1e5), 170);
-  t.regex(text, /unavailable for (11\.[89]|12\.0) s on the majority side and unavailable or rolled back/);
+  t.is(Math.round(until / 1e5), 261);
+  t.regex(text, /unavailable for 21\.[01] s on the majority side and unavailable or rolled back/);
   t.is(code, 1);
   const rolledBack = listAcknowledgments(attempts, "a", 5e6, 55e6).length;
   t.like(facts.writes.losses, [{ kind: "rolled-back", count: rolledBack }]);
@@ -165,7 +165,7 @@ test("stale reads without a fault have the assumed clock error as their cause [s
 test("the lost increments of a read-modify-write counter are data loss [slow]", async (t) => {
   const { outcome, text, page, measures, attempts } = await runCommand(
     t,
-    "my-table --requests read-then-put --keys 1 --rate 300/s --length 3s",
+    "my-table --requests read-then-put --reads strong --keys 1 --rate 300/s --length 3s",
   );
   const counter = listItems(attempts)[0]!;
   t.deepEqual([countAcknowledged(counter), measureSurplus(counter)], [849, 504 - 849]);

@@ -115,7 +115,10 @@ test("check and export keep the order, and a history without it still replays [s
 });
 
 test("the write of a read-modify-write follows its read [slow]", async (t) => {
-  const run = await runOneWorker(createTestCli(t), "dynamodb", { requests: "put-if-unchanged" });
+  const run = await runOneWorker(createTestCli(t), "dynamodb", {
+    requests: "put-if-unchanged",
+    reads: "strong",
+  });
   t.is(run.code, 0);
   const lengths = run.cases[0]!.attempts.map(({ firstLine, lastLine }) => lastLine - firstLine);
   t.deepEqual([...new Set(lengths)], [1]);

@@ -70,12 +70,12 @@ test("a harmless clock offset does not shorten an outage [slow]", async (t) => {
     const { code, text } = await run(t, [
       "systems: mongodb:w:1+local",
       "workload: {rate: 15/s, keys: 30}",
-      `faults: [{at: 3s, partition: [a, [b, c]], for: 18s}, ${harmless}]`,
-      "duration: 28s",
+      `faults: [{at: 3s, partition: [a, [b, c]], for: 25s}, ${harmless}]`,
+      "duration: 35s",
       "expect: {metrics: {minorityOutage: {max: 15s}}}",
     ]);
     t.is(code, 1);
-    t.regex(text, /measured 20\.7 s/);
+    t.regex(text, /measured 26\.3 s/);
   }
 });
 

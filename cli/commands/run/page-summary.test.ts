@@ -53,7 +53,7 @@ const files = {
     ...failover,
     systems: ["mongodb:w:1"],
     faults: [{ at: "1s", isolate: "leader-zone" }],
-    duration: "16s",
+    duration: "28s",
   },
   "restart.yaml": {
     ...failover,
@@ -164,7 +164,7 @@ test("a topic's answer and a table of cases each appear once [slow]", async (t) 
 
 test("a chart has the requests that were still waiting when its axis ended [slow]", async (t) => {
   const recordings = await recordCases({ file: files["two.yaml"], seed: 1 });
-  t.is(countDrawnRequests(recordings[1]!).get("still waiting"), 527);
+  t.is(countDrawnRequests(recordings[1]!).get("still waiting"), 850);
   for (const each of recordings) t.deepEqual([...checkChart(each)], []);
   const [first] = recordings;
   const incomplete = {

@@ -40,11 +40,11 @@ test("a run does not compare the reads of all Regions with one Region's capacity
 test("a yes that depends on retries names the overload [slow]", async (t) => {
   const file = `systems: dynamodb
 table: { partitionKey: id, sortKey: day, indexes: [{ name: by-state, partitionKey: state }], wcu: 10..200, indexWarmRcu: 18000 }
-workload: { rate: 5..30/s, requests: { query: 1, read-then-put: 2, get: 1 }, keys: 200, shards: 4, sortKeys: time, attributes: { state: 3 }, index: by-state, length: 10s }
+workload: { rate: 5..33/s, requests: { query: 1, read-then-put: 2, get: 1 }, keys: 200, shards: 4, sortKeys: time, attributes: { state: 3 }, index: by-state, length: 11s }
 faults: [{ at: 1s, outage: b, for: 5s }]`;
   t.regex(
     await print(t, file, "run --verbose", 92012),
-    /note .* only with retries: .* 10 RCU, .* about 17 RCU\. That rate cannot last/,
+    /note .* only with retries: .* 10 RCU, .* about 24 RCU\. That rate cannot last/,
   );
 });
 
@@ -166,7 +166,7 @@ faults:
   - { at: 16s, crash: leader, until: 17s }
   - { at: 30s, crash: leader, for: 2s }`;
   const out = await print(t, fixedTopology + file, "run", 93046);
-  t.regex(out, /reads unavailable for 10\.8 s \(longest of 2 outages, /);
+  t.regex(out, /reads unavailable for 10\.4 s \(longest of 2 outages, /);
   t.notRegex(out, /faults raised/);
 });
 

@@ -13,6 +13,7 @@ export const briefPartition = {
   workload: openLoop({
     arrivals: poisson({ perSecond: 100 }),
     writes: 0.5,
+    reads: "strong",
     keys: zipf({ keys: 20, exponent: 0.99 }),
   }),
   faults: [networkPartition({ groups: [["a"], ["b", "c"]], from: seconds(1), until: seconds(4) })],

@@ -51,24 +51,22 @@ test("a study has one table, with the median and the worst value in each cell [s
 
 const matrix = `survives.yaml: 41 cells, seed 1
 
-  fault                        write outage,         write outage,
-                               with an arbiter       three data members
-  outage of zone a             until the fault ends  22.7 s to 25.7 s, recurring
-  network partition of zone a  until the fault ends  22.7 s to 25.7 s, recurring
-  outage of zone b             until the fault ends  none for other clients
-  network partition of zone b  until the fault ends  only in zone b
-  crash, pause or isolation    until the fault ends  22.7 s, recurring
-    of storage-a-1 (leader)
-  crash, pause or isolation    until the fault ends  none seen
-    of storage-b-1
-  broken link between          until the fault ends  none seen; stale replica
-    storage-a-1 and
+  fault                           write outage,         write outage,
+                                  with an arbiter       three data members
+  outage of zone a                until the fault ends  16.5 s, recurring
+  network partition of zone a     until the fault ends  16.5 s, recurring
+  outage of zone b                until the fault ends  none for other clients
+  network partition of zone b     until the fault ends  only in zone b
+  crash, pause or isolation of    until the fault ends  16.5 s, recurring
+    storage-a-1 (leader)
+  crash, pause or isolation of    until the fault ends  none seen
     storage-b-1
-  network partition of zone c  only in zone c        only in zone c
-  broken link between          –                     none seen; stale replica
-    storage-a-1 and
-    storage-c-1
-  per year, at your rates      2.8 h                 97.0 s
+  broken link between             until the fault ends  none seen; stale replica
+    storage-a-1 and storage-b-1
+  network partition of zone c     only in zone c        only in zone c
+  broken link between             –                     none seen; stale replica
+    storage-a-1 and storage-c-1
+  per year, at your rates         2.8 h                 96.5 s
 
   setup  MongoDB (majority), an assumed 9 requests/s. Each fault lasted 69 s.
   note   8 other faults had no effect on running clients.

@@ -103,13 +103,21 @@ testRule(
   [
     [[stale(0.1)], { ...capacity(true), ...subject() }, "good: Served all 1,000 requests"],
     [[{ checks: [violated("staleness")] }], capacity(true), "bad: Staleness violated"],
-    [[{}], capacity(false, { isUnknown: true }), "unknown: Whether this load can be sustained is unknown"],
+    [
+      [{}],
+      capacity(false, { isUnknown: true }),
+      "unknown: Whether this load can be sustained is unknown",
+    ],
     [
       [{ ...failing(failure("throttled", 20)), throttling: [limit()] }],
       capacity(false),
       "degraded: 2 % of requests throttled",
     ],
-    [[{}, lossy], { ...capacity(true), lead: { cases: [1] } }, "good: Served all 1,000 requests (case: A)"],
+    [
+      [{}, lossy],
+      { ...capacity(true), lead: { cases: [1] } },
+      "good: Served all 1,000 requests (case: A)",
+    ],
     [[lossy], capacity(true, { caseName: "A" }), "bad: 2 writes lost"],
     [[{ ...missed, ...lossy }], { ...capacity(true), ...broken }, "bad: 2 writes lost"],
   ],

@@ -335,10 +335,7 @@ test("the outcome of a user's table follows its capacity answer", (t) => {
   t.is(answer(true), "good: Served all 1,000 requests");
   t.is(answer(false), "degraded: Served all 1,000 requests");
   t.is(answer(false, throttled), "degraded: 48 % of requests throttled");
-  t.is(
-    answer(true, { overwrittenUpdates: 18 }),
-    "bad: 18 updates overwritten",
-  );
+  t.is(answer(true, { overwrittenUpdates: 18 }), "bad: 18 updates overwritten");
 });
 
 test("only a guarantee that held, in a case without loss or throttling, gets a check mark", (t) => {

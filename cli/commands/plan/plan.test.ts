@@ -88,7 +88,10 @@ test("a short run says that its load cannot last, also with --quiet [slow]", asy
   const line = `${shortRun} --rate 60/s --quiet --no-report`;
   const { code, out } = await run(line, "--table", reports);
   t.is(code, 0);
-  t.regex(out, /^answer: No\. .* cannot last: .*GSI by-author needs 60 WCU and has 1 provisioned/m);
+  t.regex(
+    out,
+    /^outcome: ▲ Cannot last: GSI by-author needs 60 WCU and sustains 1; .* per month$/m,
+  );
   t.regex(out, /^verdict: holds/m);
   t.is((await run(`${line} --max-throttled 0.1%`, "--table", reports)).code, 1);
 });
@@ -141,7 +144,7 @@ test("throttling starts with the first limit, even if a later one throttles more
 test("a run that cannot be planned says so, and cannot pass a limit [slow]", async (t) => {
   const { run } = createCli(t);
   const line = `${shortRun} --wcu 100 --rate 30/s --set admission=adaptive --quiet --no-report`;
-  t.regex((await run(line)).out, /whether this load can last, were not checked: .*admission/);
+  t.regex((await run(line)).out, /whether this load can last, were not checked: .*admission/s);
   t.is((await run(`${line} --max-throttled 0.1%`)).code, 254);
 });
 

@@ -33,6 +33,6 @@ test("a read-only workload gets only the checks that apply to it [slow]", (t) =>
     { seed: 1, mode: "fast", record: false },
   ).recording.result;
   t.is(verdict, "holds");
-  t.regex(sentence, /^(\d+) of \1 requests served\.$/);
+  t.regex(sentence, /^Yes\. The table served all \d+ requests/);
   t.false(cases[0]!.properties.some(({ checked }) => checked === 0));
 });

@@ -49,7 +49,9 @@ for (const [name, createSource] of Object.entries(sources)) {
     const { chosen, name: caseName, assembled } = cases[0]!;
     const probed = runCase(chosen, caseName, assembled, { ...resultOnly, ...options });
     t.deepEqual(traces[0]!.labels, probed.trace!.labels);
-    const { inputs: _, ...late } = recording.cases[0]!;
+    const { inputs: _, result, ...rest } = recording.cases[0]!;
+    // A case gets its sentence only when the run's cases are combined.
+    const late = { ...rest, result: { ...result, sentence: "" } };
     t.deepEqual(late.result, probed.recording.result);
     // ava compares such large values very slowly.
     t.true(isDeepStrictEqual(late, probed.recording));

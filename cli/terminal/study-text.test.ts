@@ -312,16 +312,13 @@ test("the worst case is that of the metric that the study is about", (t) => {
   const cases = (seed: number) => [create(0.9, 9), { case: "b", ...create(seed / 10, 2) }];
   t.like(collect(createRuns(3, cases)), { worst: { point: 1, seed: 1 } });
   const varied = collectValues(["1", "2"], (v) => (v === "1" ? create(0.9, 9) : create(0.5, 2)));
-  t.regex(
-    render(varied),
-    /outcome: ▲ Served within .* fell .*\(worst: 2 s\)\. Figures for the worst case: v=2/,
-  );
+  t.regex(render(varied), /outcome: ▲ Served within .* fell .*\(worst: 2 s\)\. Worst case: v=2/);
 });
 
 test("an unknown capacity answer does not displace a problem that clients saw", (t) => {
   const unknown = { name: unknownCapacityName, topic: "other", tone: "unknown" } as const;
   const study = collectValues(["1", "2"], (v) => (v === "1" ? { findings: [unknown] } : outage(2)));
-  t.regex(render(study), /Figures for the worst case: v=2/);
+  t.regex(render(study), /Worst case: v=2/);
 });
 
 test("a latency is that of the served requests, and the data keeps its lower bound", (t) => {

@@ -194,9 +194,7 @@ function describeOutcome(
     subjects.length > 1 &&
     subjects.every((each) => JSON.stringify(each.findings) === JSON.stringify(point.findings));
   const name = !isTie && formatPointName(point, all);
-  const scope = name
-    ? `. ${subjects.length > 1 ? "Figures for the worst case" : "Case"}: ${name}`
-    : "";
+  const scope = name ? `. ${subjects.length > 1 ? "Worst case" : "Case"}: ${name}` : "";
   const bug = point.bug ? `. Deliberate bug: ${point.bug}` : "";
   const isMainShown =
     isAnswer && isMinor && main.metric === effect.metric && main.runs === point.runs && !baseline;

@@ -35,7 +35,7 @@ export function createComparisonLayout(
   comparison: Comparison,
   { verbose, isPage }: ComparisonLayoutOptions,
 ) {
-  const { systems, verdict, sentence, notes = [] } = comparison;
+  const { systems, verdict, notes = [] } = comparison;
   const scorecard = createScorecard(comparison);
   const { table, omitted, listNotes } = createBriefTable(scorecard, comparison, isPage);
   const compared = systems.filter(({ notComparable }) => !notComparable);
@@ -50,7 +50,7 @@ export function createComparisonLayout(
     sharedNotes.push("A side's share includes requests served only after the partition.");
   if (verdict === "holds" && table.rows.some(isMarkedRow))
     sharedNotes.push("The results with ✖ violate no guarantee at these settings.");
-  const run = { verdict, sentence, cases: systems.flatMap(({ result }) => result ?? []) };
+  const run = { verdict, cases: systems.flatMap(({ result }) => result ?? []) };
   const expectations = listRunExpectations(run, isPage || verbose);
   const isOmitted = expectations.length > 0 ? isExplainedByRow : undefined;
   // A column also has checks that only a comparison makes, which do not count for its verdict.

@@ -8,7 +8,7 @@ import { isOwnExpectation } from "../../properties/results/verdict.ts";
 import { createExpectationRow, explainMeasuredValue } from "./expectation-rows.ts";
 import type { ExpectationRow, LabeledLine } from "./layout.ts";
 
-type CheckedRun = Pick<RunResult, "verdict" | "cases" | "limits" | "lead" | "sentence">;
+type CheckedRun = Pick<RunResult, "verdict" | "cases" | "limits" | "lead">;
 
 /** A failed guarantee gets a row too, so that the table of a failed run never shows only passes. */
 const listChecks = (run: CheckedRun, each: CaseResult): readonly PropertyResult[] =>
@@ -53,7 +53,14 @@ function listRows(run: CheckedRun, each: CaseResult): readonly ExpectationRow[] 
   return [...checked, ...skipped];
 }
 
-/** The `verdict:` line already says why an expectation was not checked, and why the first is unknown. */
+/** An unknown verdict explains each case's first unknown check or, without one, the limits for CI. */
+function isInVerdict({ verdict, cases }: CheckedRun, each: CaseResult, check: PropertyResult) {
+  if (verdict !== "unknown") return false;
+  if (cases.every((it) => it.verdict === "holds")) return true;
+  return check === each.properties.find((it) => (it.expectation ?? it.verdict) === "unknown");
+}
+
+/** The `verdict:` line already says why an expectation was not checked. */
 export function listExpectationNotes(run: CheckedRun): readonly LabeledLine[] {
   if (!hasTable(run, false)) return [];
   const notes = run.cases.flatMap((each) =>
@@ -62,9 +69,7 @@ export function listExpectationNotes(run: CheckedRun): readonly LabeledLine[] {
       .flatMap((check) => {
         const subject = `${formatPrefix(run, each)}${check.limit?.subject ?? getCheckLabel(check, run.lead)}`;
         if (check.verdict === "unknown")
-          return run.sentence.includes(check.reason)
-            ? []
-            : `${subject} is unknown: ${check.reason}`;
+          return isInVerdict(run, each, check) ? [] : `${subject} is unknown: ${check.reason}`;
         const assumption = describeAssumption(check, each);
         if (assumption) return `${subject}: ${assumption}`;
         const causes = explainMeasuredValue(check, each, formatPrefix(run, each));

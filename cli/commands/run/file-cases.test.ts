@@ -23,7 +23,7 @@ test("every command runs a file's cases [slow]", async (t) => {
   );
   t.deepEqual(calm.cases[0].mergedCases, ["dynamodb, healthy", "dynamodb, crash"]);
   const study = await command("run f.json --seeds 1..2 --jobs 1 --no-report");
-  t.regex(study.out, /^outcome: .*Figures for the worst case: crash/m);
+  t.regex(study.out, /^outcome: .*Worst case: crash/m);
   t.regex(
     (await command("plan f.json --no-report")).out,
     /every case +Yes\..*healthy +0\s%.*crash +0\s%.*f\.json: faults/s,

@@ -147,5 +147,5 @@ test("the worst case of a study is its largest overload", async (t) => {
     t,
     file,
   )("run a.yaml --vary workload.rate=5,7,6 --seeds 1 --jobs 1");
-  t.regex(text, /cannot keep up.*Figures for the worst case: workload.rate=7/);
+  t.regex(text, /cannot keep up.*Worst case: workload.rate=7/);
 });

@@ -150,7 +150,7 @@ test("an overview names an override, and a study says that a setting changed not
   );
   const { text } = await run("run leader-crash --vary electionTimeout=1s,3s --seed 1 --no-report");
   t.regex(text, /outcome: ▲ [^;]* did not change with electionTimeout/);
-  t.notRegex(text, /Figures for the worst case/);
+  t.notRegex(text, /Worst case/);
 });
 
 test("a scorecard shows the longest lag once [slow]", async (t) => {

@@ -75,7 +75,9 @@ function describeFailure(failure: Failure, results: SearchResults, verbose?: boo
   const more = names.length - maxNamedConsequences;
   const texts = [
     shortest.reason,
+    // The table of a study has the counts for each of its values.
     runs > 1 &&
+      shortest.variant === undefined &&
       `In ${countOf(runs, "run")}: ${seeds.length === 1 ? "seed" : "seeds"} ${seeds.join(", ")}${runs > seeds.length ? ", …" : "."}`,
     names.length > 0 &&
       `${kind === "unknown" ? "Also unknown" : "Probable consequences"}: ${names.slice(0, maxNamedConsequences).join(", ")}${more > 0 ? ` and ${more} more` : ""}.`,

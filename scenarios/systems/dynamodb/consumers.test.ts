@@ -53,10 +53,7 @@ for (const [rate, options, time, supply] of loads)
       wcu: "500",
       function: options,
     };
-    const { stream } = planCapacity({
-      load: { ...load, length: "1h" },
-      settings: changes,
-    });
+    const { stream } = planCapacity({ load, settings: changes });
     t.is(stream!.fallsBehindAt !== undefined, rate > supply);
     const { metrics } = run([{ name: "a", kind: "archive", function: options }], {
       workload: { rate, writes: 1, keys: 1_000 },

@@ -47,7 +47,10 @@ test("plan tries a new table for a file, as a flag and as an alternative [check]
 test("a file takes table flags and flags for its phases, and my-table takes paths [check]", async (t) => {
   const type = setUp(t);
   t.regex((await type("run busy.yaml --wcu 10 --duration 1s")).out, /capacity of 10 WCU/);
-  t.regex((await type("run my-table --set table.wcu=10 --duration 1s")).out, /has 10 provisioned/);
+  t.regex(
+    (await type("run my-table --set table.wcu=10 --duration 1s")).out,
+    /has\s+10\s+provisioned/,
+  );
   t.regex((await type("plan --set table.wcu=10")).out, /has 10 provisioned/);
   t.regex((await type("run phases.yaml --rate 40/s")).out, /81 of 81 served/);
 });

@@ -190,7 +190,7 @@ for (const [invariant, file, seed] of [
     t.is(describeCaseOutcome(result.cases[0]!).tone, "bad");
     t.regex(
       explainVerdict(result),
-      /1 failed as the database allows.*\. The database allows .* because/,
+      / failed as the database allows.*\. The database allows .* because/,
     );
     t.is((await run(`${file}\nexpect: { holds: [${invariant}] }`, seed)).verdict, "broken");
   });

@@ -112,7 +112,7 @@ for (const [sortKeys, keepsUp] of [
     const load = { rate: "400/s", writes: "1", keys: "1", ...(sortKeys && { sortKeys }) };
     const options = "batch=10,parallel=10";
     const { stream } = planCapacity({
-      load: { ...load, function: options, length: "1h" },
+      load: { ...load, function: options },
       settings,
     });
     t.is(stream!.fallsBehindAt === undefined, keepsUp);

@@ -11,7 +11,7 @@ metrics: [conditionsFailed]
 expect: { holds: no-lost-updates }`);
     const { verdict, measures } = result.cases[0]!;
     t.is(verdict, "holds");
-    t.is(measures.conditionsFailed!.value > 0, reads === "reads: eventual");
+    t.is(measures.conditionsFailed!.value > 0, reads !== "reads: strong");
     t.deepEqual(listUnknownLeadNames(result), []);
   }
 });

@@ -53,7 +53,13 @@ test("a database without conditional increments serves no part of them", async (
 });
 
 test("a plan counts the reads and retries of optimistic locking [slow]", (t) => {
-  const common = { requests: "add-one-if-unchanged", keys: "1", rate: "200/s", length: "5s" };
+  const common = {
+    requests: "add-one-if-unchanged",
+    reads: "strong",
+    keys: "1",
+    rate: "200/s",
+    length: "5s",
+  };
   const runWithOldItem = runEvents({ load: { ...common, oldItem: "" } });
   // With the old item, each arrival reads once. A plan has the mean number of arrivals.
   const scale = 1_000 / sumUnits(runWithOldItem.usage, "read");

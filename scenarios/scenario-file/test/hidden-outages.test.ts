@@ -54,7 +54,7 @@ test("rare writes give wide bounds, without phases [slow]", async (t) => {
     t.regex(text, /^writes unavailable for [\d.]+ s to [\d.]+ s/, workload);
     t.is(outage!.phases, undefined);
   }
-  const { text, outage } = await pause("rate: 10/s, writes: 100%");
+  const { text, outage } = await pause("rate: 40/s, writes: 100%");
   t.regex(text, /^writes unavailable for \d/);
   t.truthy(outage!.phases);
 });

@@ -178,7 +178,8 @@ test("without expect, the run checks guarantees and says that a cut-off outage i
   const { sentence, cases } = await run(
     "systems: dynamodb\nworkload: {reads: strong}\nduration: 3s\nfaults: [{at: 2s, crash: leader}]",
   );
-  t.regex(sentence, /^dynamodb served [\d.]+ % of requests: no acknowledged writes lost/);
+  t.regex(sentence, /^\d+ checks passed, none skipped/);
+  t.regex(cases[0]!.sentence, /no acknowledged writes lost/);
   t.regex(describeCaseOutcome(cases[0]!).label, /^Writes unavailable for at least \d/);
   t.true(cases[0]!.properties.some(({ name }) => name === "linearizable"));
 });

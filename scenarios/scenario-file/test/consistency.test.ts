@@ -74,7 +74,7 @@ expect: { metrics: { indexQueriesMissingItems: { max: 1% } } }`,
   t.is(verdict, "broken");
   t.is(metric("indexQueriesMissingItems"), 169 / 514);
   t.is(metric("indexReadYourWritesViolations"), 36);
-  t.is(outcome.label, "The table cannot sustain this load");
+  t.regex(outcome.label, /^Cannot last: GSI by-media needs 521,661.RCU and sustains 40,000$/);
   t.regex(outcome.detail!, /32.9.% of index reads missed an item/);
 });
 

@@ -1,5 +1,7 @@
 import test from "ava";
+import { examineCase } from "../../../properties/outcome/case-outcome.ts";
 import { listFindingRows } from "../../../properties/outcome/finding-rows.ts";
+import { formatProblem } from "../../../properties/outcome/findings.ts";
 import { describeCaseOutcome, formatHeadline } from "../../../properties/outcome/outcome.ts";
 import type { CaseResult } from "../../../properties/results/run-result.ts";
 import { runEachSystem, runFile } from "../run-file.test-helper.ts";
@@ -9,6 +11,8 @@ const others = ["dynamo", "cassandra:QUORUM", "mongodb:majority", "postgres:on"]
 
 const run = async (text: string) => (await runFile(text, { seed: 2 })).result.cases[0]!;
 const getHeadline = (result: CaseResult) => formatHeadline(describeCaseOutcome(result));
+const describeProblems = (result: CaseResult) =>
+  examineCase(result).problems.map(formatProblem).join("; ");
 const getVerdict = ({ properties }: CaseResult, check: string) =>
   properties.find(({ name }) => name === check)?.verdict;
 const describeSaturation = (resource: string) =>
@@ -25,7 +29,7 @@ duration: 10ms`);
     // 10,000 writes of 50 µs each need 500 ms.
     t.true(result.facts!.busiestResource!.saturated!.until > 450_000);
     t.is(describeCaseOutcome(result).tone, "degraded");
-    t.regex(getHeadline(result), describeSaturation("CPU"));
+    t.regex(describeProblems(result), describeSaturation("CPU"));
   });
 
   test(`the default machine does not delay a light load on ${system}`, async (t) => {
@@ -51,7 +55,7 @@ duration: 3s`);
       const result = await runWith(settings);
       t.is(result.verdict, "holds", result.sentence);
       t.is(getVerdict(result, "recovers-after-healing"), "holds");
-      t.regex(getHeadline(result), describeSaturation(resource));
+      t.regex(describeProblems(result), describeSaturation(resource));
     }
     t.is((await runWith(`${limits.CPU}, nodeCores: 32`)).facts!.busiestResource, undefined);
   });
@@ -80,7 +84,7 @@ duration: 15s`);
   t.is(result.verdict, "holds");
   t.is(getVerdict(result, "recovers-after-healing"), "holds");
   t.is(describeCaseOutcome(result).tone, "degraded");
-  t.regex(getHeadline(result), describeSaturation("CPU"));
+  t.regex(describeProblems(result), describeSaturation("CPU"));
 });
 
 test("standbys that are all far behind are an outcome", async (t) => {

@@ -42,7 +42,7 @@ test("an outage that has not ended cannot meet an upper limit", async (t) => {
 });
 
 test("the requests of a Region that is down are reported as not sent [slow]", async (t) => {
-  const { measures, headline, sentence } = await run(
+  const { measures, headline } = await run(
     "systems: [dynamodb]",
     "table: { regions: [us-east-1, us-west-2] }",
     "workload: { rate: 20/s, keys: 1000 }",
@@ -51,7 +51,6 @@ test("the requests of a Region that is down are reported as not sent [slow]", as
   );
   t.true(Math.abs(measures.requestsNotSent!.value - 600) < 50);
   t.regex(headline, /about 3[234][.\d]* % of the workload not sent/);
-  t.regex(sentence, /served 100 % of sent requests: about 3[234][.\d]* %/);
 });
 
 test("stopped clients degrade the outcome, but are no outage of the database [slow]", async (t) => {

@@ -117,7 +117,7 @@ duration: 45s
 cases:
   - { name: planned, faults: [{ at: 2s, step-down: primary }] }
   - { name: crash, faults: [{ at: 2s, crash: primary }] }`);
-  for (const text of [formatHeadline(describeOutcome(result)), result.sentence])
+  for (const text of [formatHeadline(describeOutcome(result)), result.cases[1]!.sentence])
     t.regex(text, /no acknowledged writes lost \(not guaranteed\)/);
 });
 

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../scenario.schema.json
+# docs/example/arbiter.yaml
 question: Can a replica set with an arbiter accept writes while a secondary is down?
 systems: [mongodb:majority]
 workload: { rate: 20/s, writes: 100% }

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../scenario.schema.json
+# docs/example/survives.yaml
 systems: [mongodb:majority]
 cases:
   - name: with an arbiter

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../scenario.schema.json
+# docs/example/two-data-centers.yaml
 question: Can the smaller data center keep serving while the larger one is down?
 systems:
   - system: cassandra:LOCAL_QUORUM

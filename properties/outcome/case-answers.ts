@@ -88,7 +88,7 @@ function answerCase(run: RunResult, result: CaseResult) {
   const isFailure =
     hasFailure &&
     [describeUnmet(unmet, facts), unknownResult].map(capitalize).includes(outcome.label);
-  const showsFigure = isFailure || !hasFigure(finding, unmet?.limit?.measured ?? "");
+  const showsFigure = isFailure || !hasFigure(`${harm} ${finding}`, unmet?.limit?.measured ?? "");
   const more = others.filter(isOwnExpectation).length;
   const leading = [
     harm,

@@ -50,7 +50,7 @@ export function listNamedFigures(run: RunResult, result: CaseResult): readonly N
 const createFigure = (label: string, values: readonly string[], isHarm = false): NamedFigure => ({
   // The label of a tenant's metric has a colon of its own.
   clause: `${label.replace(": ", " ")}: ${values[0]}`,
-  values: values.filter((value) => isHarm || /\d\s/.test(value)),
+  values: values[0] === "none" ? [`no ${label}`] : values.filter((it) => isHarm || /\d\s/.test(it)),
 });
 
 /** The median of all clients would describe none of them. */

@@ -75,7 +75,7 @@ export function showDifferences(table: Scorecard, isNamed: (heading: string) => 
   const hasNoReads = (at: number) => table.rows.every(({ cells }) => cells[at]?.text === noReads);
   const folded = foldUniformColumns(
     omitColumns(table, (at) => isShortWait(at) || hasNoReads(at)),
-    (heading, cell) => !isNamed(heading) && !isProblem(cell),
+    (heading, cell) => heading === costColumn.heading || !(isNamed(heading) || isProblem(cell)),
   );
   return { ...folded, requiredColumns: folded.columns.findLastIndex(isNamed) + 1 };
 }

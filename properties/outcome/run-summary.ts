@@ -18,15 +18,19 @@ export function describeLesson(run: RunResult): readonly string[] | undefined {
   return [run.sentence, run.cause, detail].filter((text): text is string => Boolean(text));
 }
 
-/** Returns the scenario's own answer. If that lacks the outcome's first figure, the outcome precedes its cause. */
-export function describeOwnAnswer(run: RunResult): string | undefined {
-  const { explanation, cause = "" } = run;
-  if (explanation === undefined || opensWithCapacity(run)) return explanation;
+/** Returns the outcome as a sentence, if the scenario's own answer lacks its first figure. */
+export function describeOmittedOutcome(run: RunResult): string | undefined {
+  if (run.explanation === undefined || opensWithCapacity(run)) return undefined;
   const { label } = describeOutcome(run);
   const [figure] = /(?<![\w.,=:-])\d+([.,]\d+)*/.exec(label) ?? [];
-  if (figure === undefined || hasFigure(explanation, figure)) return explanation;
-  const result = explanation.slice(0, explanation.length - cause.length).trim();
-  return `${result} ${label}. ${cause}`.trim();
+  return figure === undefined || hasFigure(run.explanation, figure) ? undefined : `${label}.`;
+}
+
+/** Returns the scenario's own answer, in which an omitted outcome precedes the cause. */
+export function describeOwnAnswer(run: RunResult): string | undefined {
+  const { explanation, cause = "" } = run;
+  const result = explanation?.slice(0, explanation.length - cause.length).trim();
+  return result && [result, describeOmittedOutcome(run), cause].filter(Boolean).join(" ");
 }
 
 /** Returns the answer that the terminal prints above a brief scorecard. */

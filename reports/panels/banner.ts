@@ -7,7 +7,7 @@ import {
   formatFindings,
   opensWithCapacity,
 } from "../../properties/outcome/outcome.ts";
-import { describeLesson } from "../../properties/outcome/run-summary.ts";
+import { describeLesson, describeOmittedOutcome } from "../../properties/outcome/run-summary.ts";
 import { describeUncheckedInRun } from "../../properties/outcome/unchecked-expectations.ts";
 import { listAuthoredNotes } from "../../properties/results/authored-notes.ts";
 import { getAnswerWord, getExplanation } from "../../properties/results/capacity-result.ts";
@@ -19,7 +19,6 @@ import { formatReportCommand } from "../layout/inputs-panel.ts";
 import type { PageAnswer } from "../layout/page-header.ts";
 import { type ResultSummary, renderSummary } from "../layout/result-summary.ts";
 import { toNote } from "../summary/layout.ts";
-import { listRunExpectations } from "../summary/run-expectations.ts";
 import { createRunLayout } from "../summary/run-layout.ts";
 import { type Markup, type MarkupPart, markup } from "../text/escape.ts";
 import { timeId } from "../text/links.ts";
@@ -62,26 +61,24 @@ export function describeRunAnswer(result: RunResult, hasTables = false): PageAns
   const outcome = describeOutcome(result);
   const { label, tone, cause: problemCause, detail, caseLabel } = outcome;
   const [lesson, ...reasons] = describeLesson(result) ?? [];
-  if (lesson) {
-    // The answer of a topic follows its controls, and so has the figures that matter.
-    const isStated = result.controls !== undefined || lesson.includes(label);
-    const details = [!isStated && `${label}.`, ...reasons, explainVerdict(result)];
-    return { tone, label: lesson, details };
-  }
+  const unchecked = describeUncheckedInRun(result.cases);
+  // The tables and notes count the checks and list the expectations.
+  const explainPass = () =>
+    explainVerdict(hasTables ? { ...result, checkSummary: unchecked } : result).trim();
+  if (lesson)
+    return {
+      tone,
+      label: lesson,
+      details: [describeOmittedOutcome(result), ...reasons, explainPass()],
+    };
   const capacity = opensWithCapacity(result) ? result.capacity : undefined;
   const suffix = [
     problemCause !== undefined && markup` <span class="soft">(${problemCause})</span>`,
     detail !== undefined && `; ${formatDetail(outcome)}`,
     caseLabel !== undefined && markup` <span class="soft">(case: ${caseLabel})</span>`,
   ];
-  const unchecked = describeUncheckedInRun(result.cases);
-  // The rows of the expectations replace the sentence that lists them.
-  const hasRows = hasTables && listRunExpectations(result, true).length > 0;
   const checks = {
-    holds: () =>
-      capacity
-        ? unchecked
-        : explainVerdict(hasRows ? { ...result, checkSummary: unchecked } : result),
+    holds: () => (capacity ? unchecked : explainPass()),
     // The tables say which checks failed, but not which ones were skipped.
     broken: () => (hasTables ? unchecked : `${describeVerdict(result)}: ${result.sentence}`),
     unknown: () => `${describeVerdict(result)}: ${result.sentence}`,

@@ -1,38 +1,20 @@
 import { scaleLinear } from "d3-scale";
 import { countOf, countText } from "../../sim/parts/text/number-text.ts";
 import { chartWidth } from "../drawing/frame.ts";
-import { renderHtmlTable } from "../layout/table.ts";
+import { renderFields } from "../layout/result-summary.ts";
 import { type Markup, markup } from "../text/escape.ts";
+import { describeCoverage } from "./coverage-summary.ts";
 import type { CoverageView } from "./sweep-view.ts";
 
 /**
  * Renders the combined coverage of all runs and whether it is still growing. A feature is one
  * distinct state transition or coverage point that a run reached.
  */
-export function renderCoverageSection(coverage: CoverageView, runs: number): Markup {
-  const { growth, moves: roleTransitions, groups: groupTransitions, marks: points } = coverage;
-  const { plateau: runsWithoutGrowth, marksNeverLeft: unreached, sometimes: goals } = coverage;
-  const features = growth.at(-1) ?? 0;
-  return markup`<section id="coverage"><h2>Coverage</h2>
-<p class="lede">${countOf(features, "feature")}: ${countOf(roleTransitions, "state transition")} of roles, ${countText(groupTransitions)} of replication groups, and ${countOf(points, "coverage point")} under faults. ${runsWithoutGrowth === 0 ? "The last run still added new coverage." : `No new coverage in the last ${countText(runsWithoutGrowth)} of ${countOf(runs, "run")}.`}</p>
-<figure><figcaption>Distinct coverage features reached after each run</figcaption><div class="wide" tabindex="0">${drawCoverageGrowth(growth)}</div></figure>
-${unreached.length > 0 && markup`<details><summary>${countOf(unreached.length, "coverage point")} that no run reached</summary><p>${unreached.map((name, index) => markup`${index > 0 && ", "}<code>${name}</code>`)}</p></details>`}${goals.length > 0 && renderGoals(goals)}</section>
+export const renderCoverageSection = (coverage: CoverageView, runs: number): Markup =>
+  markup`<section id="coverage"><h2>Coverage</h2>
+<figure><figcaption>Distinct coverage features reached after each run</figcaption><div class="wide" tabindex="0">${drawCoverageGrowth(coverage.growth)}</div></figure>
+${renderFields(describeCoverage(coverage, runs))}</section>
 `;
-}
-
-const renderGoals = (rows: CoverageView["sometimes"]): Markup =>
-  markup`<div class="wide" tabindex="0">${renderHtmlTable({
-    columns: [
-      { head: "Must be reached in some run", cell: ({ property }) => property },
-      { head: "In", cell: ({ scenario, case: caseName }) => `${scenario}, ${caseName}` },
-      {
-        head: "Runs",
-        number: true,
-        cell: ({ met, runs }) => `${countText(met)} of ${countText(runs)}`,
-      },
-    ],
-    rows,
-  })}</div>`;
 
 const [top, bottom] = [16, 150];
 const maxPoints = 400;

@@ -109,7 +109,7 @@ for (const [name, look] of [
     const browser = await openBrowser(t);
     const view = sweepOf("hhbu", "chh-");
     const coverage = { growth: [5, 5, 9], moves: 4, groups: 3, marks: 2, plateau: 0 };
-    const more = { marksNeverLeft: ["split-begun"], sometimes: [] };
+    const more = { features: 9, marksNeverLeft: ["split-begun"], sometimes: [] };
     const text = renderSweepPage({ ...view, coverage: { ...coverage, ...more } });
     const { page, errors } = await openPage(t, browser, text, look);
     t.deepEqual(await findAccessibilityViolations(page), []);

@@ -4,6 +4,7 @@ import type { SearchEvidence } from "../../properties/outcome/evidence.ts";
 import type { Verdict } from "../../properties/results/verdict.ts";
 import type { StudyView } from "../study/study-page.ts";
 import type { LabeledLine } from "../summary/layout.ts";
+import type { Coverage } from "./coverage-summary.ts";
 
 export type SeedResult = Verdict | "crash";
 
@@ -99,25 +100,10 @@ export interface ShrunkView {
   readonly timeline?: readonly string[] | undefined;
 }
 
-export interface CoverageView {
+export interface CoverageView extends Coverage {
   /**
    * The cumulative number of distinct coverage features after each run, in sweep order. A feature
    * is a state transition, a replication group state or a coverage point.
    */
   readonly growth: readonly number[];
-  /** The number of distinct state transitions that roles made. */
-  readonly moves: number;
-  /** The number of distinct replication group states that were reached. */
-  readonly groups: number;
-  /** The number of distinct coverage points that were reached under faults. */
-  readonly marks: number;
-  /** The number of runs at the end of the sweep that added no coverage. */
-  readonly plateau: number;
-  /** The names of the coverage points that no run reached. */
-  readonly marksNeverLeft: readonly string[];
-  /**
-   * The properties that at least one run must satisfy. `met` counts the runs that satisfied each
-   * property, out of `runs`.
-   */
-  readonly sometimes: readonly (FailedCheck & { readonly runs: number; readonly met: number })[];
 }

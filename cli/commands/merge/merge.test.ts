@@ -41,3 +41,13 @@ test("shards of a file that was edited in between are rejected [slow]", async (t
   t.is(code, 254);
   t.regex(err, /ran different contents of a\.yaml/);
 });
+
+test("a merge states the coverage of all shards, as the whole sweep does [slow]", async (t) => {
+  const { type } = createTestCli(t);
+  const sweep = "sweep all-well --seeds 1..2 --jobs 1 --coverage".split(" ");
+  const findCoverage = ({ out }: { out: string }) => /^reached .*^plateau [^\n]*/ms.exec(out)?.[0];
+  const whole = findCoverage(await type(...sweep));
+  for (const shard of ["1", "2"]) await type(...sweep, "--shard", `${shard}/2`, "--out", shard);
+  t.truthy(whole);
+  t.is(findCoverage(await type("merge", "1/results.jsonl", "2/results.jsonl")), whole);
+});

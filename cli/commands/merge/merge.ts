@@ -10,7 +10,6 @@ import { replaceOutputFile, writeNote } from "../../run-store/existing-files.ts"
 import { recordFile } from "../../run-store/output-folder.ts";
 import { displayPath } from "../../run-store/store.ts";
 import type { Io } from "../../terminal/io.ts";
-import type { TextLayout } from "../../terminal/layout.ts";
 import { printableJson } from "../../terminal/printable.ts";
 import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
 import {
@@ -21,15 +20,12 @@ import {
 } from "../command.ts";
 import { mergeResults, type NamedResults } from "../sweep/merge-results.ts";
 import { formatResults, readVerbatimResults, type SweepResults } from "../sweep/results-file.ts";
-import { createSearchAnswer, isSearchPlan, renderReplays } from "../sweep/search-text.ts";
+import { isSearchPlan } from "../sweep/search-text.ts";
 import { type Summary, summarizeSweep, sweepExitCode } from "../sweep/summary.ts";
 import { toOwner } from "../sweep/sweep-folder.ts";
-import { collectStudy, createSweepLayout } from "../sweep/sweep-study.ts";
-import {
-  describeFindings,
-  renderSweepResults,
-  renderSweepVerdict,
-} from "../sweep/terminal-output.ts";
+import { renderResults, renderSweepEnding, type SweepReport } from "../sweep/sweep-output.ts";
+import { collectStudy } from "../sweep/sweep-study.ts";
+import { describeFindings } from "../sweep/terminal-output.ts";
 
 interface Flags extends OutputFlags {
   readonly out?: string;
@@ -84,29 +80,20 @@ export const mergeCommand: CommandFactory = (io, done) =>
       const { interrupted: _, ...uninterrupted } = merged.head;
       const plan = shards.some(({ head }) => head.interrupted) ? merged.head : uninterrupted;
       const summary = noteMissingRuns(summarizeSweep(plan, merged.lines, study), shards);
-      const paint = createPaint(io.out, io, flags.color);
-      if (flags.json) io.out.write(`${printableJson(summary, 2)}\n`);
-      const results = { plan: merged.head, lines, summary, study };
-      if (!flags.json && !flags.quiet) {
-        const { verbose } = flags;
-        const options = { paint, width: getOutputWidth(io.out), verbose };
-        const layout = createSweepLayout(merged.head, study, summary.matrix, options);
-        const render = (...parts: TextLayout[]) => renderSweepResults(parts, paint, options.width);
-        const isSearch = isSearchPlan(plan);
-        if (isSearch) io.out.write(render(createSearchAnswer(results, layout.answer, verbose)));
-        io.out.write(
-          render(
-            isSearch ? { ...layout, answer: undefined } : layout,
-            summary.matrix ? {} : describeFindings(results, options),
-            {
-              closing: renderReplays(io, summary, [], verbose),
-            },
-          ),
-        );
-      }
-      if (!flags.json) io.out.write(renderSweepVerdict(results, paint, flags.quiet));
+      const report = { plan: merged.head, lines, summary, study };
+      if (!flags.json && !flags.quiet) io.out.write(renderMerged(io, report, flags));
+      io.out.write(
+        flags.json ? `${printableJson(summary, 2)}\n` : renderSweepEnding(io, report, [], flags),
+      );
       done(sweepExitCode(summary));
     });
+
+function renderMerged(io: Io, report: SweepReport, { color, verbose }: Flags): string {
+  const style = { paint: createPaint(io.out, io, color), width: getOutputWidth(io.out), verbose };
+  const options = { ...style, isSearch: isSearchPlan(report.plan) };
+  const { opening, renderRest } = renderResults(report, [describeFindings(report, style)], options);
+  return opening + (renderRest?.([]) ?? "");
+}
 
 function writeMerged(io: Io, path: string, merged: SweepResults): void {
   const folder = dirname(path);
@@ -137,7 +124,7 @@ function noteMissingRuns(summary: Summary, shards: readonly NamedResults[]): Sum
       ? "A shard is missing or unfinished"
       : missing.length === 1
         ? `Shard ${names[0]} is missing`
-        : `Shards ${names.slice(0, -1).join(", ")} and ${names.at(-1)} are missing`;
+        : `Shards ${joinWithAnd(names)} are missing`;
   const coverage = `this verdict covers only ${countText(runs)} of ${countText(planned)} planned runs`;
   return {
     ...summary,

@@ -8,10 +8,11 @@ import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { countFeatures, extractMarks } from "../../../properties/coverage/features.ts";
+import type { Coverage } from "../../../reports/sweep/coverage-summary.ts";
 import { keepNewFeatures } from "./finished-runs.ts";
 import { listProgramFiles } from "./program-hash.ts";
 import { sortInPlanOrder } from "./results-file.ts";
-import type { CaseProperty, SeedLine } from "./seed-line.ts";
+import type { SeedLine } from "./seed-line.ts";
 
 const markCallPattern =
   /\.mark\(\s*(?:"([^"]+)"|[^;"]*(?:"[^"]+"[^;"]*)?\? "([^"]+)" : "([^"]+)")/g;
@@ -35,28 +36,6 @@ function findUnreachedMarks(reachedMarks: ReadonlySet<string>): readonly string[
   return [...new Set(exercised.flat())].filter((mark) => !reachedMarks.has(mark)).sort();
 }
 
-export interface Coverage {
-  /** The number of distinct coverage features across all runs. */
-  readonly features: number;
-  readonly moves: number;
-  readonly groups: number;
-  /** The number of distinct pairs of a coverage mark and the active fault. */
-  readonly marks: number;
-  /** The number of runs at the end of the sweep that added no new coverage. */
-  readonly plateau: number;
-  /** Coverage marks that no run reached, in modules that the runs did exercise. */
-  readonly marksNeverLeft: readonly string[];
-  /** The results of the `sometimes` properties, which must be satisfied in at least one run. */
-  readonly sometimes: readonly SometimesCount[];
-}
-
-interface SometimesCount extends CaseProperty {
-  readonly scenario: string;
-  readonly runs: number;
-  /** The number of runs that satisfied the property, out of `runs`. */
-  readonly met: number;
-}
-
 export function computeCoverage(lines: readonly SeedLine[]): Coverage {
   const inOrder = keepNewFeatures(sortInPlanOrder(lines));
   const features = inOrder.flatMap(({ reached: exercised = [] }) => exercised);
@@ -70,8 +49,8 @@ export function computeCoverage(lines: readonly SeedLine[]): Coverage {
   };
 }
 
-function countSometimes(lines: readonly SeedLine[]): readonly SometimesCount[] {
-  const counts = new Map<string, SometimesCount>();
+function countSometimes(lines: readonly SeedLine[]): Coverage["sometimes"] {
+  const counts = new Map<string, Coverage["sometimes"][number]>();
   for (const { scenario, sometimes = [] } of lines) {
     for (const { case: caseName, property, met } of sometimes) {
       const id = JSON.stringify([scenario, caseName, property]);

@@ -1,10 +1,8 @@
 /** `--faults each` and `--faults pairs`: a sweep whose variants are the cells of a fault matrix. */
 
 import type { Command } from "commander";
-import { formatSeedRange } from "../../../properties/study/study-wording.ts";
 import { getFileVariation, validateValues } from "../../../scenarios/engine/overrides/variants.ts";
 import { planMatrix } from "../../../scenarios/fault-matrix/matrix-plan.ts";
-import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { readCatalogText } from "../../catalog/catalog-files.ts";
 import type { SystemFlag } from "../../catalog/system-suffix.ts";
@@ -13,15 +11,9 @@ import { getLoadOptions } from "../../options/parameter-flag.ts";
 import { readVaryFlags, type VaryFlags } from "../../options/vary.ts";
 import type { ExitCode } from "../../process/exit-code.ts";
 import { rejectAsUsage, UsageError, withRangeErrorsAsUsage } from "../../process/usage-error.ts";
-import { displayPath } from "../../run-store/store.ts";
 import type { Io } from "../../terminal/io.ts";
-import { renderLayout } from "../../terminal/layout.ts";
-import { printable } from "../../terminal/printable.ts";
-import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
-import { formatCellReplay } from "./matrix-output.ts";
 import { runSweep } from "./run-sweep.ts";
 import { sweepExitCode } from "./summary.ts";
-import { createSweepFormatter } from "./sweep-output.ts";
 import { readSweep, type SweepFlags } from "./sweep-request.ts";
 
 type MatrixFlags = Omit<SweepFlags, "shrink"> & SystemFlag & VaryFlags & { readonly seed?: string };
@@ -58,7 +50,7 @@ export async function runMatrix(
     ...flags,
     shrink: false,
   });
-  const { manner: options, seeds } = base.plan;
+  const { manner: options } = base.plan;
   const text = await readCatalogText(io, scenario.name);
   const own = text
     ? { name: scenario.name, text, tables: options.fileTables ?? [] }
@@ -92,27 +84,5 @@ export async function runMatrix(
     plan: { ...base.plan, matrix: { ...matrix, ...(question && { question }) } },
     inputs: { tables: content.tables },
   };
-  const formatter = createSweepFormatter(io, request);
-  const title = `${scenario.name}: ${countOf(matrix.cells.length, "cell")}, ${formatSeedRange(seeds)}`;
-  const summary = await runSweep(io, request, {
-    ...formatter,
-    renderHeader: () =>
-      renderLayout(
-        { title, question },
-        createPaint(io.out, io, flags.color),
-        getOutputWidth(io.out),
-      ),
-    describeFindings: () => ({}),
-    renderEnding(report, shrunk) {
-      const worst = report.summary.matrix?.cells[0];
-      const replay =
-        worst &&
-        report.folder &&
-        formatCellReplay(worst, options, displayPath(io, report.folder.path));
-      return (
-        formatter.renderEnding(report, shrunk) + (replay ? `replay: ${printable(replay)}\n` : "")
-      );
-    },
-  });
-  return sweepExitCode(summary);
+  return sweepExitCode(await runSweep(io, request));
 }

@@ -5,7 +5,6 @@ import { watchInterruption } from "../../process/interruption.ts";
 import { UsageError } from "../../process/usage-error.ts";
 import { choosePage, writePage } from "../../run-store/single-page.ts";
 import type { Io } from "../../terminal/io.ts";
-import type { TextLayout } from "../../terminal/layout.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
 import { updateStoreIndex } from "../stored/store-index.ts";
@@ -14,7 +13,7 @@ import { countPlannedRuns, type SweepPlan } from "./plan.ts";
 import { openRedisWorkers } from "./redis/redis-workers.ts";
 import { createResultsHeader } from "./results-file.ts";
 import { type SweepListener, scheduleRuns } from "./scheduler.ts";
-import { createSearchAnswer, isSearchPlan } from "./search-text.ts";
+import { isSearchPlan } from "./search-text.ts";
 import { shrinkGroups } from "./shrink-groups.ts";
 import { type Summary, summarizeSweep } from "./summary.ts";
 import {
@@ -28,15 +27,15 @@ import {
   createSweepFormatter,
   hasBriefOutput,
   renderResultPaths,
+  renderResults,
   renderShrunkFailures,
-  renderTimelines,
   type SweepFormatter,
 } from "./sweep-output.ts";
 import { renderSinglePage } from "./sweep-page.ts";
 import type { SweepRequest } from "./sweep-request.ts";
-import { collectStudy, createSweepLayout, resolveMetrics } from "./sweep-study.ts";
+import { collectStudy, resolveMetrics } from "./sweep-study.ts";
 import { openLocalWorkers, type SweepWorkers } from "./sweep-workers.ts";
-import { createNewFailureRenderer, renderSweepResults } from "./terminal-output.ts";
+import { createNewFailureRenderer } from "./terminal-output.ts";
 
 /**
  * Performs the remaining runs of the plan, stores the results and prints the summary. An open-ended
@@ -131,21 +130,25 @@ async function sweepInto(
   const page = choosePage(io, flags);
   if (page !== undefined) writePage(io, page, renderSinglePage(io.directory, results, study));
   const report = { plan, lines, summary, study, folder: stored, page };
-  const [paint, width] = [createPaint(io.out, io, flags.color), getOutputWidth(io.out)];
-  const print = (...parts: TextLayout[]) =>
-    io.out.write(renderSweepResults(parts, paint, width, endsWithQuestion));
-  const [{ answer, ...tables } = {}, ...findings]: TextLayout[] = printsDetails
-    ? [
-        createSweepLayout(plan, study, summary.matrix, { ...flags, metrics, paint, width }),
-        formatter.describeFindings(report),
-        { closing: renderResultPaths(io, request, report, timing) },
-      ]
-    : [];
-  // `run --seeds` is a study if its runs have metrics.
-  const isSearch = isSearchPlan(plan) && !(request.inputs?.isCampaign && study);
-  // Shrinking can take long, so the answer does not wait for it.
-  if (printsDetails && isSearch) print(createSearchAnswer(report, answer, flags.verbose));
-  else if (printsDetails) print({ answer }, tables, ...findings);
+  const text = printsDetails
+    ? renderResults(
+        report,
+        [
+          formatter.describeFindings(report),
+          { closing: renderResultPaths(io, request, report, timing) },
+        ],
+        {
+          paint: createPaint(io.out, io, flags.color),
+          width: getOutputWidth(io.out),
+          verbose: flags.verbose,
+          metrics,
+          // `run --seeds` is a study if its runs have metrics.
+          isSearch: isSearchPlan(plan) && !(request.inputs?.isCampaign && study),
+          followsQuestion: endsWithQuestion,
+        },
+      )
+    : undefined;
+  if (text) io.out.write(text.opening);
   if (
     isOpenEnded &&
     lastSeed === seeds.last &&
@@ -173,9 +176,7 @@ async function sweepInto(
     else folder.journal.close();
   }
 
-  if (printsDetails && isSearch)
-    print({ tables: renderTimelines(shrunk, report, flags.verbose) }, tables, ...findings);
-  else if (printsDetails) io.out.write(renderShrunkFailures(io, request, shrunk));
+  if (text) io.out.write(text.renderRest?.(shrunk) ?? renderShrunkFailures(io, request, shrunk));
   io.out.write(
     flags.json
       ? `${printableJson(formatter.toJson(report, shrunk), 2)}\n`

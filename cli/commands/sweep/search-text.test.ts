@@ -8,7 +8,7 @@ import { protocolTemplate } from "../new/protocol-template.ts";
 import { createSearchAnswer, listFailedChecks, type SearchResults } from "./search-text.ts";
 import { createEmptyLine, type SeedLine } from "./seed-line.ts";
 import { summarizeSweep } from "./summary.ts";
-import { listCheckNotes } from "./terminal-output.ts";
+import { listCheckNotes, renderFailureRate } from "./terminal-output.ts";
 
 /** Returns a function that runs a command beside a store that loses its data in a crash. */
 function createProject(t: ExecutionContext) {
@@ -145,4 +145,11 @@ test("a search names every check that it never checked, and keeps its caveats", 
     "ran: none seen, but not guaranteed",
   ]);
   t.is(listNotes([..."abcd"])[1], "never checked: c0, c1, c2, c3 (see --verbose).");
+});
+
+test("runs with an unknown result give no bound on the failure rate", (t) => {
+  const render = (run: Partial<SeedLine>) =>
+    renderFailureRate(createResults(...Array(9).fill(run)));
+  t.regex(render({ verdict: "holds" }), /fewer than 33/);
+  t.is(render({ verdict: "unknown", unknown: listChecks("a") }), "");
 });

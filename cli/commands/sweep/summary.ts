@@ -7,20 +7,16 @@ import { describeUnchecked } from "../../../properties/outcome/unchecked-expecta
 import { quoteCheckLabel } from "../../../properties/results/lead.ts";
 import type { Study } from "../../../properties/results/study-result.ts";
 import type { Verdict } from "../../../properties/results/verdict.ts";
+import type { Coverage } from "../../../reports/sweep/coverage-summary.ts";
 import { decideSearch, type SearchVerdict } from "../../../scenarios/engine/search-verdict.ts";
 import { groupBy } from "../../../sim/parts/collections/group-by.ts";
 import { countOf, countText } from "../../../sim/parts/text/number-text.ts";
 import { type ExitCode, exitCode } from "../../process/exit-code.ts";
 import { estimateFailureRate, type FailureRateInterval } from "../../terminal/failure-rate.ts";
-import { type Coverage, computeCoverage } from "./coverage.ts";
+import { computeCoverage } from "./coverage.ts";
 import { type FailureGroup, groupFailures } from "./failure-groups.ts";
-import {
-  countPlannedRuns,
-  isBefore,
-  listPlanUnits,
-  listPlanVariants,
-  type SweepPlan,
-} from "./plan.ts";
+import { countPlannedRuns, listPlanUnits, listPlanVariants, type SweepPlan } from "./plan.ts";
+import { sortInPlanOrder } from "./results-file.ts";
 import type { CaseProperty, SeedLine } from "./seed-line.ts";
 
 /** The contents of `quorate sweep --json` and `summary.json`. */
@@ -82,13 +78,13 @@ export function summarizeSweep(
 function summarizeCells(plan: SweepPlan, lines: readonly SeedLine[]): Partial<Summary> {
   if (plan.matrix === undefined || lines.length === 0) return {};
   const { cells, failureRates } = plan.matrix;
-  const runs = lines
-    .toSorted((one, other) => (isBefore(one, other) ? -1 : 1))
-    .map(({ variant, seed, verdict, crash, reason = crash, ...line }) => {
+  const runs = sortInPlanOrder(lines).map(
+    ({ variant, seed, verdict, crash, reason = crash, ...line }) => {
       const { impact, fingerprint, facts, label, tone, scorecard, cap } = line;
       const results = { verdict, reason, impact, fingerprint, facts, label, tone, scorecard, cap };
       return { cell: cells[variant!.index]!, seed, evidence: line.evidence, ...results };
-    });
+    },
+  );
   const matrix = summarizeMatrix(
     { ...plan.matrix, failureRates: plan.shard ? undefined : failureRates },
     runs,

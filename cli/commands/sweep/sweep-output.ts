@@ -1,21 +1,22 @@
-/** The output of `quorate sweep` and `quorate fuzz`. */
+/** The output of `quorate sweep`, `quorate fuzz` and `quorate merge`. */
 
 import { join } from "node:path";
 import type { Study } from "../../../properties/results/study-result.ts";
 import { formatSeedRange } from "../../../properties/study/study-wording.ts";
-import type { Field } from "../../../reports/summary/layout.ts";
 import { countOf, countText, plainText } from "../../../sim/parts/text/number-text.ts";
 import { formatStoredReplay } from "../../run-store/replay-command.ts";
 import { displayPath } from "../../run-store/store.ts";
 import type { Io } from "../../terminal/io.ts";
 import { renderLayout, type TextLayout } from "../../terminal/layout.ts";
 import { printable } from "../../terminal/printable.ts";
-import { createPaint, getOutputWidth, renderFields } from "../../terminal/terminal.ts";
+import { renderStudyOutcome } from "../../terminal/study-text.ts";
+import { createPaint, getOutputWidth, renderVerdict } from "../../terminal/terminal.ts";
 import { formatShrunkScenario } from "../shrink/shrink-failure.ts";
-import type { Coverage } from "./coverage.ts";
 import type { ShrunkGroup } from "./failure-groups.ts";
+import { formatCellReplay } from "./matrix-output.ts";
 import { formatRedisAddress } from "./redis/address.ts";
 import {
+  createSearchAnswer,
   formatFailureHeading,
   isSearchPlan,
   listFailedChecks,
@@ -23,12 +24,18 @@ import {
   type SearchResults,
 } from "./search-text.ts";
 import type { SweepFolder, Timing } from "./sweep-folder.ts";
-import type { SweepRequest } from "./sweep-request.ts";
-import { describeFindings, renderSweepVerdict } from "./terminal-output.ts";
+import type { SweepFlags, SweepRequest } from "./sweep-request.ts";
+import { createSweepLayout, type SweepLayoutOptions } from "./sweep-study.ts";
+import {
+  describeFindings,
+  describeMissingRuns,
+  renderFailureRate,
+  renderLine,
+} from "./terminal-output.ts";
 
 export interface SweepReport extends SearchResults {
   readonly study: Study | undefined;
-  readonly folder: SweepFolder | undefined;
+  readonly folder?: SweepFolder | undefined;
   /** The path of the page that `--report` wrote instead of a folder. */
   readonly page?: string | undefined;
 }
@@ -45,22 +52,11 @@ export function createSweepFormatter(io: Io, request: SweepRequest): SweepFormat
   const { flags } = request;
   const paint = createPaint(io.out, io, flags.color);
   const width = getOutputWidth(io.out);
-  const { verbose } = flags;
   return {
     renderHeader: () => renderLayout(describeHeader(request), paint, width),
-    describeFindings(report) {
-      const { coverage, runs } = report.summary;
-      const { tables = [], ...findings } = describeFindings(report, { paint, width, verbose });
-      return {
-        ...findings,
-        tables: [...tables, coverage ? formatCoverage(coverage, runs, width) : ""],
-      };
-    },
-    renderEnding: (report, shrunk) =>
-      (flags.quiet
-        ? ""
-        : renderReplays(io, report.summary, isSearchPlan(report.plan) ? shrunk : [], verbose)) +
-      renderSweepVerdict(report, paint, flags.quiet),
+    describeFindings: (report) =>
+      describeFindings(report, { paint, width, verbose: flags.verbose }),
+    renderEnding: (report, shrunk) => renderSweepEnding(io, report, shrunk, flags),
     toJson: ({ summary, folder }, shrunk) => ({
       ...summary,
       ...(folder && { store: displayPath(io, folder.path) }),
@@ -76,7 +72,11 @@ export const hasBriefOutput = ({ plan, requested, flags }: SweepRequest): boolea
 const maxNamedScenarios = 3;
 
 function describeHeader({ plan, redis, isOpenEnded, flags, requested }: SweepRequest): TextLayout {
-  const { scenarios, seeds, manner: options, shard } = plan;
+  const { scenarios, seeds, manner: options, shard, matrix } = plan;
+  if (matrix) {
+    const title = `${scenarios[0]}: ${countOf(matrix.cells.length, "cell")}, ${formatSeedRange(seeds)}`;
+    return { title, question: matrix.question };
+  }
   const parts = [
     scenarios.length > maxNamedScenarios ? countOf(scenarios.length, "scenario") : scenarios,
     isOpenEnded ? `seeds from ${seeds.first} for ${flags.timeBudget}` : formatSeedRange(seeds),
@@ -95,8 +95,49 @@ function describeHeader({ plan, redis, isOpenEnded, flags, requested }: SweepReq
   return { title: parts.flat().filter(Boolean).join(", "), question: only?.question };
 }
 
+interface ResultOptions extends SweepLayoutOptions {
+  readonly isSearch: boolean;
+  /** No blank line has been printed since the header. */
+  readonly followsQuestion?: boolean;
+}
+
+/**
+ * Renders what stands between the header and the ending. Shrinking can take long, so the opening
+ * does not wait for it. That of a search is only its answer, which the shrunk runs follow.
+ */
+export function renderResults(
+  report: SweepReport,
+  findings: readonly TextLayout[],
+  options: ResultOptions,
+): { readonly opening: string; renderRest?(shrunk: readonly ShrunkGroup[]): string } {
+  const { plan, study, summary } = report;
+  const { paint, width, verbose, isSearch, followsQuestion } = options;
+  const render = (...parts: TextLayout[]) => {
+    const layout = joinLayouts(parts);
+    const ending = layout.closing || layout.hints.length > 0 ? "" : "\n";
+    const separator = followsQuestion && layout.answer === undefined ? "\n" : "";
+    return separator + (renderLayout(layout, paint, width) + ending).replace(/^\n/, "");
+  };
+  const { answer, ...layout } = createSweepLayout(plan, study, summary.matrix, options);
+  if (!isSearch) return { opening: render({ answer }, layout, ...findings) };
+  return {
+    opening: render(createSearchAnswer(report, answer, verbose)),
+    renderRest: (shrunk) =>
+      render({ tables: renderTimelines(shrunk, report, verbose) }, layout, ...findings),
+  };
+}
+
+const joinLayouts = (parts: readonly TextLayout[]) => ({
+  answer: parts[0]!.answer,
+  caseAnswers: parts.flatMap(({ caseAnswers = [] }) => caseAnswers),
+  tables: parts.flatMap(({ tables = [] }) => tables),
+  lines: parts.flatMap(({ lines = [] }) => lines),
+  hints: parts.flatMap(({ hints = [] }) => hints),
+  closing: parts.map(({ closing = "" }) => closing).join(""),
+});
+
 /** The answer has stated each failure. `verbose` adds the shrunk run's reason if that differs. */
-export const renderTimelines = (
+const renderTimelines = (
   shrunk: readonly ShrunkGroup[],
   results: SearchResults,
   verbose?: boolean,
@@ -150,31 +191,26 @@ export function renderResultPaths(
   ].join("");
 }
 
-/** A "sometimes" property must be satisfied in at least one run. */
-function formatCoverage(coverage: Coverage, runs: number, width: number): string {
-  const {
-    features,
-    moves,
-    groups,
-    marks,
-    plateau,
-    marksNeverLeft: unreached,
-    sometimes,
-  } = coverage;
-  const breakdown = `${countOf(moves, "role transition")}, ${countOf(groups, "group state")}, ${countOf(marks, "coverage point")} under faults`;
-  const lines: readonly Field[] = [
-    ["reached", `${countOf(features, "feature")}: ${breakdown}`],
-    ["plateau", `no new coverage in the last ${countText(plateau)} of ${countOf(runs, "run")}`],
-    ...(unreached.length === 0 ? [] : [["not reached", unreached.join(", ")] as const]),
-    ...sometimes.map(
-      ({ scenario, case: caseName, property, met, runs: totalRuns }) =>
-        [
-          "sometimes",
-          printable(
-            `${scenario} (${caseName}): ${property} in ${countText(met)} of ${countOf(totalRuns, "run")}`,
-          ),
-        ] as const,
-    ),
-  ];
-  return renderFields(lines, width);
+export function renderSweepEnding(
+  io: Io,
+  report: SweepReport,
+  shrunk: readonly ShrunkGroup[],
+  { quiet, verbose, color }: Pick<SweepFlags, "quiet" | "verbose" | "color">,
+): string {
+  const { plan, summary, study, folder } = report;
+  const { verdict, sentence, outcome, matrix } = summary;
+  const paint = createPaint(io.out, io, color);
+  const worstCell = matrix?.cells[0];
+  return [
+    quiet ? "" : renderReplays(io, summary, isSearchPlan(plan) ? shrunk : [], verbose),
+    renderLine(describeMissingRuns(report)),
+    renderFailureRate(report),
+    study && renderStudyOutcome({ outcome: outcome! }, paint, quiet),
+    renderVerdict(verdict, printable(sentence), paint),
+    folder &&
+      worstCell &&
+      renderLine(
+        `replay: ${formatCellReplay(worstCell, plan.manner, displayPath(io, folder.path))}`,
+      ),
+  ].join("");
 }

@@ -48,12 +48,14 @@ export const createReplayFormatter =
   (point, seed) =>
     formatReproCommand({ scenario: point.scenario, seed, variant: point }, plan);
 
+export type SweepLayoutOptions = Omit<Parameters<typeof createStudyText>[1], "formatReplay">;
+
 /** Returns the layout of a fault matrix or a study, which is empty if the sweep measured nothing. */
 export function createSweepLayout(
   plan: SweepPlan,
   study: Study | undefined,
   matrix: FaultMatrix | undefined,
-  options: Omit<Parameters<typeof createStudyText>[1], "formatReplay">,
+  options: SweepLayoutOptions,
 ): TextLayout {
   if (matrix) return createMatrixText(matrix, plan.matrix!, options);
   return study

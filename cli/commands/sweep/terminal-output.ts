@@ -1,4 +1,4 @@
-/** Formats the new failures, the evidence and the verdict of a sweep for the terminal. */
+/** Formats the new failures, the evidence and the failure rate of a sweep for the terminal. */
 
 import {
   abbreviateNames,
@@ -7,15 +7,14 @@ import {
 } from "../../../properties/outcome/evidence.ts";
 import { capitalize } from "../../../properties/outcome/findings.ts";
 import { quoteCheckLabel } from "../../../properties/results/lead.ts";
-import type { Study } from "../../../properties/results/study-result.ts";
 import { type LabeledLine, toNote } from "../../../reports/summary/layout.ts";
+import { describeCoverage } from "../../../reports/sweep/coverage-summary.ts";
 import { groupBy } from "../../../sim/parts/collections/group-by.ts";
 import { countOf, countText } from "../../../sim/parts/text/number-text.ts";
 import { describeFailureRate, formatFailureRate } from "../../terminal/failure-rate.ts";
-import { renderLayout, type TextLayout } from "../../terminal/layout.ts";
+import type { TextLayout } from "../../terminal/layout.ts";
 import { printable } from "../../terminal/printable.ts";
-import { renderStudyOutcome } from "../../terminal/study-text.ts";
-import { type Paint, renderFields, renderVerdict, table } from "../../terminal/terminal.ts";
+import { type Paint, renderFields, table } from "../../terminal/terminal.ts";
 import { groupId, listRunFailures } from "./failure-groups.ts";
 import { isSearchPlan, listFailedChecks, type SearchResults } from "./search-text.ts";
 import type { SeedLine } from "./seed-line.ts";
@@ -43,28 +42,6 @@ export function createNewFailureRenderer(paint: Paint): (line: SeedLine, replay:
     if (lines.length === 0) return "";
     return `${lines.join("")}  replay: ${printable(replay)}\n\n`;
   };
-}
-
-/**
- * Joins the parts of a sweep's results. The verdict follows them.
- *
- * @param followsQuestion false if a blank line has already been printed
- */
-export function renderSweepResults(
-  parts: readonly TextLayout[],
-  paint: Paint,
-  width: number,
-  followsQuestion = false,
-): string {
-  const tables = parts.flatMap(({ tables = [] }) => tables);
-  const lines = parts.flatMap(({ lines = [] }) => lines);
-  const hints = parts.flatMap(({ hints = [] }) => hints);
-  const closing = parts.map(({ closing = "" }) => closing).join("");
-  const answer = parts.find((each) => each.answer)?.answer;
-  const caseAnswers = parts.flatMap((each) => each.caseAnswers ?? []);
-  const text = renderLayout({ answer, caseAnswers, tables, lines, hints, closing }, paint, width);
-  const separator = followsQuestion && answer === undefined ? "\n" : "";
-  return separator + (text + (closing || hints.length > 0 ? "" : "\n")).replace(/^\n/, "");
 }
 
 /** Further reasons for caveats and for skipped checks are left to `--verbose`. */
@@ -128,14 +105,17 @@ export function describeFindings(
 ): TextLayout {
   const {
     plan,
-    summary: { scenarios, evidence },
+    summary: { scenarios, evidence, coverage, runs: total },
   } = results;
+  // The grid of a fault matrix has its findings.
+  if (plan.matrix) return {};
   const isSearch = isSearchPlan(plan);
   const lines = listCheckNotes(results, isSearch);
   const failures = { failedChecks: isSearch ? [] : listFailedChecks(results, verbose) };
+  const reached = coverage ? renderFields(describeCoverage(coverage, total), width) : "";
   if (!verbose)
     return {
-      tables: [failures],
+      tables: [failures, reached],
       lines,
       hints: isSearch && evidence ? ["All checks: --verbose"] : [],
     };
@@ -161,43 +141,32 @@ export function describeFindings(
       // The closing lines have the figures of a single scenario.
       scenarios.length > 1 ? table(rows, width) : "",
       evidence ? renderFields(describeSearchEvidence(evidence), width) : "",
+      reached,
     ],
     lines: lines.filter(([label]) => label === "searched"),
   };
 }
 
+/** The runs after the failure that ends a search are not missing. */
+export const describeMissingRuns = ({ plan, summary: { runs, planned } }: SearchResults) =>
+  runs < planned && !plan.stoppedAtFailure
+    ? `${countText(planned - runs)} of ${countText(planned)} planned runs are not included in these results`
+    : undefined;
+
 /**
- * Renders the failure rate estimate ("with 95 % confidence, fewer than 0.30 % of all seeds fail a
- * check") and the verdict.
+ * One seed is no sample, and neither are the seeds up to the first failure. An unknown run may hide
+ * a failure. A study reports the failures of each variant instead.
  */
-export function renderSweepVerdict(
-  results: SearchResults & { readonly study: Study | undefined },
-  paint: Paint,
-  isQuiet = false,
-): string {
-  const { plan, summary, study } = results;
-  const { verdict, sentence, runs, planned } = summary;
-  return [
-    runs < planned && !plan.stoppedAtFailure
-      ? `${countText(planned - runs)} of ${countText(planned)} planned runs are not included in these results\n`
-      : "",
-    verdict === "unknown" ? "" : renderFailureRate(results),
-    study
-      ? renderStudyOutcome({ ...study, outcome: summary.outcome ?? study.outcome }, paint, isQuiet)
-      : "",
-    renderVerdict(verdict, printable(sentence), paint),
-  ]
-    .map(normalizeSpaces)
-    .join("");
+export function describeSweepFailureRate({ plan, summary }: SearchResults): string | undefined {
+  const { verdict, scenarios, broken, failureShare } = summary;
+  const isSample = !plan.stoppedAtFailure && scenarios.some(({ runs }) => runs > 1);
+  return isSearchPlan(plan) && isSample && verdict !== "unknown"
+    ? describeFailureRate(broken, failureShare)
+    : undefined;
 }
 
-/**
- * One seed is no sample, and neither are the seeds up to the first failure. A study reports the
- * failures of each variant instead.
- */
-export const renderFailureRate = ({ plan, summary }: SearchResults): string =>
-  !isSearchPlan(plan) || plan.stoppedAtFailure || summary.scenarios.every(({ runs }) => runs <= 1)
-    ? ""
-    : `${printable(describeFailureRate(summary.broken, summary.failureShare))}\n`;
+export const renderLine = (text: string | undefined): string =>
+  text ? `${printable(text)}\n` : "";
 
-const normalizeSpaces = (text: string): string => text.replaceAll(/[\u00a0\u2009\u202f]/g, " ");
+export const renderFailureRate = (results: SearchResults): string =>
+  renderLine(describeSweepFailureRate(results));

@@ -54,9 +54,7 @@ export function drawSeedGrid(scenarios: readonly GridRows[], shape: GridShape): 
     const lines = scenarios.flatMap(({ cells }, index) =>
       buildPathSegments(cells, result, layout, index),
     );
-    return lines.length === 0
-      ? ""
-      : markup`<path class="seeds ${result}" d="${lines.join("")}"/>${patterned.has(result) && markup`<path class="seeds over-${result}" d="${lines.join("")}"/>`}`;
+    return lines.length > 0 && drawSquares(result, lines.join(""));
   });
   const size = layout.step - cellGap;
   return markup`<svg id="grid" viewBox="0 0 ${chartWidth} ${height}" role="img" aria-label="Seeds by result; the form below says the same in words" style="--cell:${String(size)};--gap:1.5">
@@ -65,6 +63,9 @@ ${drawAxis(scenarios, shape, layout)}${paths}<rect id="ring" class="ring" width=
 
 /** The results that are drawn with a pattern on top of their color. */
 const patterned: ReadonlySet<string> = new Set(["unknown", "broken", "crash"]);
+
+const drawSquares = (result: SeedResult | "none", path: string): Markup =>
+  markup`<path class="seeds ${result}" d="${path}"/>${patterned.has(result) && markup`<path class="seeds over-${result}" d="${path}"/>`}`;
 
 /** Returns one SVG path segment for each run of adjacent cells in a row with `targetResult`. */
 function buildPathSegments(
@@ -136,7 +137,7 @@ const resultLabels: Readonly<Record<SeedResult | "none", string>> = {
   holds: "all checks passed",
   unknown: "a check had an unknown result",
   broken: "a check failed",
-  crash: "quorate itself crashed",
+  crash: "the run threw an exception",
   none: "not run",
 };
 
@@ -148,7 +149,7 @@ export function renderGridLegend(scenarios: readonly GridRows[]): Markup {
     results
       .filter((result) => presentResults.has(result))
       .map((result) => ({
-        shape: markup`<g style="--cell:14;--gap:1.5"><path class="seeds ${result}" d="M6 8h14"/>${patterned.has(result) && markup`<path class="seeds over-${result}" d="M6 8h14"/>`}</g>`,
+        shape: markup`<g style="--cell:14;--gap:1.5">${drawSquares(result, "M6 8h14")}</g>`,
         text: resultLabels[result],
       })),
   );

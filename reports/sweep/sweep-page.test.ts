@@ -1,7 +1,7 @@
 import test from "ava";
 import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";
+import { toVerdictAnswer } from "../layout/result-summary.ts";
 import { renderSweepPage } from "./sweep-page.ts";
-import { summarizeSweep } from "./sweep-summary.ts";
 import type { SeedResult, SweepView } from "./sweep-view.ts";
 
 /** Takes one string per scenario with one letter per seed, such as h for "holds". */
@@ -21,53 +21,36 @@ function sweepOf(...scenarios: readonly string[]): SweepView {
     });
   const runs = scenarios.flatMap(runsOf);
   const broken = runs.filter(({ result }) => result === "broken");
-  const check = { scenario: name(0), case: "main", property: "linearizable" };
-  const soonest = { seed: 3, at: 1_204_000, reason: "too old", replay: "npx quorate run one" };
+  const verdict = broken.length > 0 ? "broken" : "holds";
+  const example = { row: name(0), seed: 3, replay: "npx quorate run one" };
   return {
     version: "quorate 1.2.3",
     command: "npx quorate sweep",
     seeds: { first: 1, last: scenarios[0]!.length },
-    verdict: broken.length > 0 ? "broken" : "holds",
-    sentence: "the text of the verdict.",
+    verdict,
+    summary: { layout: {}, answer: toVerdictAnswer(verdict, "The answer.") },
     runs: runs.length,
     planned: scenarios.join("").length,
-    share: "fewer than 3 %",
+    scenarioNames: scenarios.map((_, index) => name(index)),
     scenarios: scenarios.map((letters, index) => ({
       name: name(index),
       replay: [`npx quorate run ${index + 1} --seed `, " --for 1s"],
       runs: runsOf(letters),
     })),
+    failureNames: ["linearizable (main)"],
     failures:
       broken.length === 0
         ? []
-        : [{ ...check, result: "broken", runs: broken.length, smallestSeed: 3, soonest }],
-    idle: [],
+        : [
+            {
+              verdict: "broken",
+              heading: "Seed 3: linearizable fails",
+              texts: ["too old"],
+              example,
+            },
+          ],
   };
 }
-
-for (const [letters, answer] of [
-  [["hhhh"], "The text of the verdict."],
-  [["hhbhb"], "linearizable failed on 2 of 5 seeds; all other checks passed."],
-  [["bbb"], "linearizable failed on each of 3 seeds; all other checks passed."],
-  [["hhuh"], "The text of the verdict."],
-  [
-    ["hcb"],
-    "linearizable failed on 1 of 3 seeds; all other checks passed. 1 run threw an exception.",
-  ],
-  [
-    ["hbb", "hhb"],
-    "A check failed in 2 of 2 scenarios: <i>one</i> on 2 of 3 seeds and number-2 on 1 of 3 seeds.",
-  ],
-] as const) {
-  test(`${letters.join(" and ")}: ${answer}`, (t) => {
-    t.is(summarizeSweep(sweepOf(...letters)), answer);
-  });
-}
-
-test("a failure links to the variant in which it occurred", (t) => {
-  const page = renderSweepPage({ ...sweepOf("hhh", "hhb"), variedScenarios: ["one"] });
-  t.true(page.includes('href="#scenario=number-2&amp;seed=3"'));
-});
 
 test("a page with very many seeds stays small by grouping several seeds per square [slow]", (t) => {
   const alternating = "hb".repeat(100_000);

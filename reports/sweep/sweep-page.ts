@@ -4,19 +4,17 @@
  */
 
 import { describeSearchEvidence } from "../../properties/outcome/evidence.ts";
-import { describeUnchecked } from "../../properties/outcome/unchecked-expectations.ts";
 import { formatSeedRange } from "../../properties/study/study-wording.ts";
-import { countOf, instantText } from "../../sim/parts/text/number-text.ts";
+import { countOf } from "../../sim/parts/text/number-text.ts";
 import { patternSheet } from "../drawing/patterns.ts";
 import { renderDisclosure } from "../layout/collapsed-panel.ts";
 import { renderPlainPage } from "../layout/html-page.ts";
 import { studyScript, sweepScript } from "../layout/page-scripts.generated.ts";
-import { type ResultSummary, renderSummary, toVerdictAnswer } from "../layout/result-summary.ts";
-import { renderVerdictBadge } from "../layout/verdict-badge.ts";
+import { renderSummary } from "../layout/result-summary.ts";
 import { renderEvidenceList } from "../panels/evidence-list.ts";
 import { renderStudyWithScript } from "../study/study-page.ts";
-import { summarizeStudy } from "../study/study-summary.ts";
 import { sweepStyle } from "../style/sheets.generated.ts";
+import { verdictSymbols } from "../summary/layout.ts";
 import {
   escapeScript,
   join,
@@ -28,35 +26,10 @@ import {
 import { renderCoverageSection } from "./coverage-section.ts";
 import { chooseGridShape, type GridSquare, groupIntoGridSquares } from "./grid-squares.ts";
 import { drawSeedGrid, type GridRows, layOutGrid, renderGridLegend } from "./seed-grid.ts";
-import { describeSweepConfidence, summarizeSweep } from "./sweep-summary.ts";
-import type { FailedCheck, FailureKind, ShrunkView, SweepView } from "./sweep-view.ts";
-
-function createSummary(view: SweepView): ResultSummary {
-  const { verdict, answer, lines = [], study: { study } = {} } = view;
-  const [checks, confidence] = [summarizeSweep(view), describeSweepConfidence(view)];
-  if (!study) {
-    // The answer has all that the counts of a single failure could say.
-    const hasCounts = answer && !(view.stoppedAtFailure && view.failures.length === 1);
-    const unchecked = answer && describeUnchecked(view.evidence?.unchecked);
-    const details = [hasCounts ? checks : unchecked, confidence];
-    return {
-      layout: { lines },
-      answer: { ...toVerdictAnswer(verdict, answer ?? checks), details },
-    };
-  }
-  const notes = lines.map(([, text]) => text);
-  const details = [
-    verdict === "holds" &&
-      study.outcome.tone === "bad" &&
-      "The checks allow this outcome: it is predicted, or no guarantee rules it out.",
-    confidence,
-  ];
-  return summarizeStudy(study, { verdict, reason: checks, details, notes });
-}
+import type { FailureView, ShrunkView, SweepView } from "./sweep-view.ts";
 
 export function renderSweepPage(view: SweepView): string {
-  const { scenarios, seeds, version, command, study } = view;
-  const names = view.variedScenarios ?? scenarios.map((each) => each.name);
+  const { scenarioNames: names, seeds, version, command, study } = view;
   const name = names.length === 1 ? names[0] : countOf(names.length, "scenario");
   const subject = `${name}, ${formatSeedRange(seeds)}`;
   const question = view.question || name!;
@@ -66,7 +39,7 @@ export function renderSweepPage(view: SweepView): string {
   const files = markup`<a href="results.jsonl">results.jsonl</a>, in the same folder as this page, has one line per run${study && markup`, and <a href="runs.csv">runs.csv</a> has their metrics`}. `;
   return renderPlainPage(
     question,
-    markup`<style>${trusted(sweepStyle)}</style>${renderSummary({ command: "sweep", subject, question, setup }, createSummary(view))}${view.study && renderStudyWithScript(view.study)}${hasGrid && [patternSheet, renderGridSection(view)]}${renderFailureSection(view)}${renderEvidenceSection(view)}${view.coverage && renderCoverageSection(view.coverage, view.runs)}
+    markup`<style>${trusted(sweepStyle)}</style>${renderSummary({ command: "sweep", subject, question, setup }, view.summary)}${view.study && renderStudyWithScript(view.study)}${hasGrid && [patternSheet, renderGridSection(view)]}${renderFailureSection(view)}${renderEvidenceSection(view)}${view.coverage && renderCoverageSection(view.coverage, view.runs)}
 <section><h2>This sweep</h2><p class="replay source"><code id="again">${command}</code><button type="button" data-copy="again" hidden>Copy</button></p>
 <p class="small soft source">${!view.isAlone && files}With ${version}, the same seeds and settings reproduce this page byte for byte.</p></section>
 ${hasGrid && markup`<script>${trusted(sweepScript.text)}</script>`}`,
@@ -84,7 +57,7 @@ const renderEvidenceSection = ({ evidence }: SweepView): Markup | undefined =>
   );
 
 function renderGridSection(view: SweepView): Markup {
-  const { scenarios, seeds, failures } = view;
+  const { scenarios, seeds } = view;
   const shape = chooseGridShape(view);
   const rows: readonly GridRows[] = scenarios.map(({ name, runs }) => ({
     name,
@@ -96,7 +69,7 @@ function renderGridSection(view: SweepView): Markup {
       replay,
       ...encodeCells(rows[index]!.cells),
     })),
-    failures: failures.map(formatCheckName),
+    failures: view.failureNames,
     seeds: [seeds.first, seeds.last],
     per: shape.seeds,
     place: layOutGrid(rows, shape),
@@ -137,61 +110,25 @@ function encodeCells(cells: readonly GridSquare[]) {
   };
 }
 
-const formatCheckName = ({
-  property,
-  label = property,
-  case: caseName,
-}: Omit<FailedCheck, "scenario">): string => (caseName === "" ? label : `${label} (${caseName})`);
+const renderFailureSection = ({ failures }: SweepView): MarkupPart =>
+  failures.length > 0 &&
+  markup`<section id="failures"><h2>Failures by kind</h2><p class="lede">Failures of the same check in the same case probably have one cause.</p>
+${failures.map(renderFailure)}</section>
+`;
 
-/**
- * The maximum number of failure kinds on the page. Hundreds of kinds most likely share one cause,
- * and the results file lists them all.
- */
-const maxFailureKinds = 40;
-
-/**
- * Lists each kind of failure, and then the `idle` checks, which should have failed in a control run
- * but never did.
- */
-function renderFailureSection(view: SweepView): Markup | undefined {
-  const { failures, idle, scenarios, isAlone } = view;
-  if (failures.length + idle.length === 0) return undefined;
-  const isSingleScenario = scenarios.length === 1;
-  const omittedCount = failures.length - maxFailureKinds;
-  return markup`<section id="failures"><h2>Failures by kind</h2><p class="lede">Failures of the same check in the same case probably have one cause.</p>
-${failures.slice(0, maxFailureKinds).map((failure, index) => renderFailure(failure, index, view))}${omittedCount > 0 && markup`<p class="note">${countOf(omittedCount, "more kind")} of failure: see ${isAlone ? "the output of --json" : "results.jsonl"}.</p>`}${idle.map(
-  ({ scenario, ...check }) =>
-    markup`<article class="failure unknown"><h3>${renderVerdictBadge("unknown", "did not fail")} ${!isSingleScenario && `${scenario}: `}${formatCheckName(check)}</h3><p>This check passed on every seed of a control run in which it should fail, so it may be unable to detect the problem.</p></article>
-`,
-)}</section>
+function renderFailure(failure: FailureView, index: number): Markup {
+  const { verdict, heading, texts, example, shrunk } = failure;
+  return markup`<article class="failure ${verdict}"><h3><span aria-hidden="true">${verdictSymbols[verdict]}</span> ${heading}</h3>
+${texts.map((text) => markup`<p>${text}</p>`)}${example && renderExample(example, `replay-${index + 1}`)}${shrunk && renderShrunkRun(shrunk)}</article>
 `;
 }
 
-const resultLabels = { broken: "failed", unknown: "unknown", crash: "crashed" } as const;
-
-function renderFailure(failure: FailureKind, index: number, view: SweepView): Markup {
-  const { scenarios: rows, answer } = view;
-  const isSingleScenario = rows.length === 1;
-  const { result, scenario, runs, smallestSeed, soonest, shrunk } = failure;
-  const tone = result === "unknown" ? "unknown" : "broken";
-  const link = (seed: number): Markup => {
-    // Each variant of a scenario has its own row, and the check may pass in some of them.
-    const row =
-      rows.find(({ replay }) => replay.join(String(seed)) === soonest.replay) ??
-      rows.find(({ runs: all }) =>
-        all.some((run) => run.seed === seed && run.failures.includes(index)),
-      );
-    const query = new URLSearchParams({
-      ...(isSingleScenario ? {} : { scenario: row?.name ?? scenario }),
-      seed: String(seed),
-    });
-    return markup`<a href="#${query.toString()}">${String(seed)}</a>`;
-  };
-  const id = `replay-${index + 1}`;
-  return markup`<article class="failure ${tone}"><h3>${renderVerdictBadge(tone, resultLabels[result])} ${!isSingleScenario && `${scenario}: `}${formatCheckName(failure)}</h3>
-<p>Occurred in ${countOf(runs, "run")} (lowest seed: ${link(smallestSeed)}). The earliest failure was on seed ${link(soonest.seed)}${result !== "crash" && !soonest.isMetric && `, at ${instantText(soonest.at)}`}${index === 0 && answer ? "." : `: ${soonest.reason}`}</p>
-<p class="replay"><code id="${id}">${soonest.replay}</code><button type="button" data-copy="${id}" hidden>Copy</button></p>${shrunk && renderShrunkRun(shrunk)}</article>
-`;
+function renderExample(
+  { row, seed, replay }: Required<FailureView>["example"],
+  id: string,
+): Markup {
+  const query = new URLSearchParams({ scenario: row, seed: String(seed) });
+  return markup`<p class="replay"><code id="${id}">${replay}</code><button type="button" data-copy="${id}" hidden>Copy</button><a href="#${query.toString()}">Select in the grid</a></p>`;
 }
 
 function renderShrunkRun({ file, replay, operations, faults, timeline }: ShrunkView): Markup {

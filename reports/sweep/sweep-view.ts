@@ -2,8 +2,9 @@
 
 import type { SearchEvidence } from "../../properties/outcome/evidence.ts";
 import type { Verdict } from "../../properties/results/verdict.ts";
+import type { ResultSummary } from "../layout/result-summary.ts";
 import type { StudyView } from "../study/study-page.ts";
-import type { LabeledLine } from "../summary/layout.ts";
+import type { FailedCheck } from "../summary/layout.ts";
 import type { Coverage } from "./coverage-summary.ts";
 
 export type SeedResult = Verdict | "crash";
@@ -16,31 +17,21 @@ export interface SweepView {
   readonly question?: string | undefined;
   readonly seeds: { readonly first: number; readonly last: number };
   readonly verdict: Verdict;
-  /** The text of the verdict. */
-  readonly sentence: string;
-  /** States the first of `failures`, if a search without metrics did not pass. */
-  readonly answer?: string;
-  readonly stoppedAtFailure?: true;
-  /** A signal ended the search early. */
-  readonly isInterrupted?: true;
+  readonly summary: ResultSummary;
   /** The page is written without the sweep's other files. */
   readonly isAlone?: true;
   /** The number of completed runs, out of `planned`. */
   readonly runs: number;
   readonly planned: number;
-  /** The 95% confidence bound on the share of failing seeds, such as "fewer than 0.3 %". */
-  readonly share?: string;
+  readonly scenarioNames: readonly string[];
+  /** One for each variant of each scenario. */
   readonly scenarios: readonly SweptScenario[];
-  /** The names of the scenarios, if `scenarios` has several variants of each. */
-  readonly variedScenarios?: readonly string[];
-  readonly failures: readonly FailureKind[];
-  /** Checks that were expected to fail in a control run but passed on every seed. */
-  readonly idle: readonly FailedCheck[];
+  /** The name of each kind of failure, for the grid. */
+  readonly failureNames: readonly string[];
+  readonly failures: readonly FailureView[];
   /** Missing if the results have no metrics. */
   readonly study?: StudyView;
   readonly evidence?: SearchEvidence;
-  /** What was searched, and what a passing verdict does not cover. */
-  readonly lines?: readonly LabeledLine[];
   /** Missing if coverage was not measured. */
   readonly coverage?: CoverageView;
 }
@@ -56,37 +47,17 @@ export interface SweptScenario {
 export interface SeedRun {
   readonly seed: number;
   readonly result: SeedResult;
-  /** Indexes into the sweep's list of failures. */
+  /** Indexes into `failureNames`. */
   readonly failures: readonly number[];
   /** The URL of the run's report, if one was stored. */
   readonly page?: string;
 }
 
-/** A check in one case of a scenario. For a crash, `property` is the error and `case` is empty. */
-export interface FailedCheck {
-  readonly scenario: string;
-  readonly case: string;
-  readonly property: string;
-  /** The check's name for readers. Defaults to `property`. */
-  readonly label?: string;
-}
-
-/** A group of failures that probably have the same cause. */
-export interface FailureKind extends FailedCheck {
-  readonly result: Exclude<SeedResult, "holds">;
-  readonly runs: number;
-  readonly smallestSeed: number;
-  /** The run that failed earliest in simulated time. */
-  readonly soonest: {
-    readonly seed: number;
-    /** Simulated time in µs. */
-    readonly at: number;
-    /** A metric describes the whole run, so `at` is not shown. */
-    readonly isMetric?: true;
-    readonly reason: string;
-    readonly replay: string;
-  };
-  readonly shrunk?: ShrunkView;
+/** A group of failures that probably have the same cause, or a control run that never failed. */
+export interface FailureView extends FailedCheck {
+  /** The run that failed earliest in simulated time. `row` is the name of its row in the grid. */
+  readonly example?: { readonly row: string; readonly seed: number; readonly replay: string };
+  readonly shrunk?: ShrunkView | undefined;
 }
 
 /** The minimal run that still fails. */

@@ -46,7 +46,7 @@ function listFailures({ groups, matrix }: Summary, verbose?: boolean): readonly 
   return verbose ? groups.map((each) => [each]) : [...groupBy(groups, identifyFailure).values()];
 }
 
-/** Names the run and the check. The reason follows. */
+/** Names the run and the check. */
 export function formatFailureHeading(group: FailureGroup, { plan, lines }: SearchResults): string {
   const { kind, scenario, case: caseName, property, label, shortest } = group;
   const { samples = [] } = lines.find((line) => line.scenario === scenario) ?? {};
@@ -65,20 +65,30 @@ export function formatFailureHeading(group: FailureGroup, { plan, lines }: Searc
     unknown: `${check} is unknown`,
     crash: "the run threw an exception",
   };
-  return `${run.filter(Boolean).join(", ")}: ${results[kind]}:`;
+  return `${run.filter(Boolean).join(", ")}: ${results[kind]}`;
 }
 
-function describeFailure(failure: Failure, results: SearchResults, verbose?: boolean): FailedCheck {
+export interface ListedFailure extends FailedCheck {
+  /** Absent for a control run that never failed, and for the count of omitted failures. */
+  readonly group?: FailureGroup;
+}
+
+function describeFailure(
+  failure: Failure,
+  results: SearchResults,
+  verbose?: boolean,
+): ListedFailure {
   const [group, ...others] = failure;
   const { kind, property, runs, seeds, shortest, follows } = group!;
   const names = [...new Set(others.map((each) => quoteCheckLabel(each.property, each.label)))];
   const more = names.length - maxNamedConsequences;
+  const seedList = `: ${seeds.length === 1 ? "seed" : "seeds"} ${seeds.join(", ")}${runs > seeds.length ? ", …" : "."}`;
   const texts = [
     shortest.reason,
     // The table of a study has the counts for each of its values.
     runs > 1 &&
-      shortest.variant === undefined &&
-      `In ${countOf(runs, "run")}: ${seeds.length === 1 ? "seed" : "seeds"} ${seeds.join(", ")}${runs > seeds.length ? ", …" : "."}`,
+      (verbose || !shortest.variant) &&
+      `In ${countOf(runs, "run")}${shortest.variant ? "." : seedList}`,
     names.length > 0 &&
       `${kind === "unknown" ? "Also unknown" : "Probable consequences"}: ${names.slice(0, maxNamedConsequences).join(", ")}${more > 0 ? ` and ${more} more` : ""}.`,
     follows && `This is probably a consequence, because ${follows} failed first.`,
@@ -89,23 +99,28 @@ function describeFailure(failure: Failure, results: SearchResults, verbose?: boo
   ];
   return {
     verdict: kind === "unknown" ? kind : "broken",
-    heading: formatFailureHeading(group!, results),
+    group: group!,
+    heading: `${formatFailureHeading(group!, results)}:`,
     texts: texts.flatMap((text) => text || []),
   };
 }
 
 /** Lists the failures, and then the control runs that never failed as expected. */
-export function listFailedChecks(results: SearchResults, verbose?: boolean): FailedCheck[] {
+export function listFailedChecks(
+  results: SearchResults,
+  verbose?: boolean,
+  max = maxFailures,
+): ListedFailure[] {
   const { summary } = results;
   const failures = listFailures(summary, verbose);
-  const more = failures.length - maxFailures;
+  const more = failures.length - max;
   const omitted: FailedCheck = {
-    verdict: failures[maxFailures]?.[0]?.kind === "unknown" ? "unknown" : "broken",
+    verdict: failures[max]?.[0]?.kind === "unknown" ? "unknown" : "broken",
     heading: `${countOf(more, "more kind")} of failure: see --json.`,
     texts: [],
   };
   // After a real failure, the control runs would only distract.
-  const idle = (summary.verdict === "broken" || summary.matrix ? [] : summary.idle).map(
+  const idle = (summary.verdict === "broken" && !verbose ? [] : summary.idle).map(
     ({ scenario, case: caseName, property, label }): FailedCheck => ({
       verdict: "unknown",
       heading: `${scenario}: ${quoteCheckLabel(property, label)} was expected to fail on at least one seed, but never did (${caseName}).`,
@@ -113,7 +128,7 @@ export function listFailedChecks(results: SearchResults, verbose?: boolean): Fai
     }),
   );
   return [
-    ...failures.slice(0, maxFailures).map((each) => describeFailure(each, results, verbose)),
+    ...failures.slice(0, max).map((each) => describeFailure(each, results, verbose)),
     ...(more > 0 ? [omitted] : []),
     ...idle,
   ];

@@ -144,7 +144,7 @@ const renderTimelines = (
 ): readonly string[] =>
   shrunk.map(({ group, file }) => {
     const isAlone = listFailedChecks(results, verbose).length === 1;
-    const heading = isAlone ? "" : `${printable(formatFailureHeading(group, results))}\n`;
+    const heading = isAlone ? "" : `${printable(formatFailureHeading(group, results))}:\n`;
     const hasReason = verbose === true && file.breaks.reason !== group.shortest.reason;
     return heading + formatShrunkScenario(file, hasReason);
   });

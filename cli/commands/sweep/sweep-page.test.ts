@@ -5,6 +5,10 @@ import type { StudyPoint } from "../../../properties/results/study-result.ts";
 import type { StudyData } from "../../../reports/study/study-protocol.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 import { getOpenText } from "../../test/file-fuzzer/page-oracle.test-helper.ts";
+import { listPlanUnits, type SweepPlan } from "./plan.ts";
+import { createResultsHeader } from "./results-file.ts";
+import { createEmptyLine, type SeedLine } from "./seed-line.ts";
+import { renderSinglePage } from "./sweep-page.ts";
 
 const file = `systems: [dynamodb]
 table: { regions: [us-east-1, eu-west-1] }
@@ -52,4 +56,65 @@ test("a study's page and output have its question and its effect, in medians [sl
   t.notRegex(page, /id="grid"/);
   t.regex(page, /<title>(How does the lease length.*?)<.*<h1[^>]*>\1</s);
   t.notRegex(out, /settings/);
+});
+
+const check = { case: "main", property: "linearizable", reason: "too old", at: 1_204_000 };
+const runsByLetter: Readonly<Record<string, Partial<SeedLine>>> = {
+  h: { verdict: "holds" },
+  i: { verdict: "holds", idle: [{ case: "control", property: "odd" }] },
+  b: { verdict: "broken", broken: [check] },
+  u: { unknown: [{ ...check, reason: "gave up" }] },
+  c: { crash: "TypeError: in my handler", inUserCode: true },
+};
+
+/** Takes one letter for each run in plan order, such as h for "holds", or - if it is missing. */
+function renderRuns(letters: string, changes: Partial<SweepPlan> = {}): string {
+  const seeds = { first: 1, last: letters.length };
+  const plan = { scenarios: ["one"], seeds, manner: { changes: {} }, ...changes };
+  const lines = [...letters].flatMap((letter, at) => {
+    const { variant, ...unit } = listPlanUnits(plan).at(at)!;
+    const run = runsByLetter[letter];
+    return run ? { ...createEmptyLine(unit), ...(variant && { variant }), ...run } : [];
+  });
+  return renderSinglePage("/", { head: createResultsHeader(plan, []), lines }, undefined);
+}
+
+const threeSeeds = { first: 1, last: 3 };
+
+for (const [letters, changes, expected] of [
+  ["hhhh", {}, /● No check failed in any of 4 runs\. With 95 % confidence, fewer than 75 % of/],
+  [
+    "hhbhb",
+    {},
+    /✖ Seed 3, case "main": linearizable fails: too old A check failed in 2 of 5 runs\. .* fails In 2 runs: seeds 3, 5\. Check: linearizable, at 1\.2/,
+  ],
+  ["hhuh", {}, /\? Seed 3, .* is unknown: gave up A check had an unknown result in 1 of 4 runs\./],
+  ["hcb", {}, /Seed 2: the run threw an exception: TypeError: .*Seed 3, .* fails too old/],
+  [
+    "hhbhbb",
+    { scenarios: ["one", "two"], seeds: threeSeeds },
+    /A check failed in 3 of 6 runs\..*Seed 2 of one, .*In 2 runs: seeds 2, 3\..*Seed 3 of two, /,
+  ],
+  ["ib", {}, /Seed 2, .* fails.*one: odd was expected to fail on at least one seed/],
+  [
+    "hh--",
+    { interrupted: true },
+    /\? Some runs are missing\. No check failed in any of 2 runs\. 2 of 4 planned runs are not/,
+  ],
+] as const)
+  test(`the page of the runs ${letters} has the terminal's statements`, (t) => {
+    t.regex(getOpenText(renderRuns(letters, changes)), expected);
+  });
+
+test("the page claims no more than its runs show", (t) => {
+  t.notRegex(renderRuns("uuuuuu"), /confidence/);
+  t.notRegex(renderRuns("hhhhh-", { interrupted: true }), /confidence/);
+  t.notRegex(renderRuns("hb"), /all other checks passed/);
+  t.notRegex(renderRuns("hc"), /quorate itself/);
+});
+
+test("a failure names the variant in which it occurred, and links to its row", (t) => {
+  const page = renderRuns("hhhbhb", { seeds: threeSeeds, vary: { lease: ["1s", "2s"] } });
+  t.true(page.includes('href="#scenario=lease%3D2s&amp;seed=2"'));
+  t.regex(getOpenText(page), /Seed 2, case "main", lease=2s: linearizable fails In 2 runs\./);
 });

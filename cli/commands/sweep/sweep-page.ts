@@ -2,14 +2,17 @@
 
 import { basename, join } from "node:path";
 import { describeMovedInputs, shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
-import type { Study } from "../../../properties/results/study-result.ts";
+import { capitalize } from "../../../properties/outcome/findings.ts";
+import type { Study, Variant } from "../../../properties/results/study-result.ts";
 import { formatSeedRange } from "../../../properties/study/study-wording.ts";
 import { appendNote } from "../../../reports/layout/html-page.ts";
+import { type ResultSummary, toVerdictAnswer } from "../../../reports/layout/result-summary.ts";
 import { renderMatrixPage } from "../../../reports/study/matrix-page.ts";
 import { splitAtSeed } from "../../../reports/study/study-data.ts";
+import { summarizeStudy } from "../../../reports/study/study-summary.ts";
 import { renderSweepPage } from "../../../reports/sweep/sweep-page.ts";
 import type {
-  FailureKind,
+  FailureView,
   SeedRun,
   SweepView,
   SweptScenario,
@@ -18,7 +21,6 @@ import { formatValues } from "../../../scenarios/engine/overrides/variants.ts";
 import { formatScriptOperation } from "../../../scenarios/engine/shrinking/operation-text.ts";
 import { formatStoredReplay, formatSweepCommand } from "../../run-store/replay-command.ts";
 import { listInputPaths } from "../../run-store/stored-inputs.ts";
-import { formatFailureRate, hasBound } from "../../terminal/failure-rate.ts";
 import type { ScenarioFile } from "../shrink/scenario-file.ts";
 import {
   type FailureGroup,
@@ -28,13 +30,22 @@ import {
   listRunFailures,
 } from "./failure-groups.ts";
 import { createCellFiles } from "./matrix-output.ts";
-import { listPlanVariants } from "./plan.ts";
+import { listPlanVariants, type SweepPlan } from "./plan.ts";
 import { type SweepResults, sortInPlanOrder } from "./results-file.ts";
-import { formatFailureHeading } from "./search-text.ts";
+import {
+  formatFailureHeading,
+  type ListedFailure,
+  listFailedChecks,
+  type SearchResults,
+} from "./search-text.ts";
 import type { SeedLine } from "./seed-line.ts";
 import { summarizeSweep } from "./summary.ts";
 import { createReplayFormatter } from "./sweep-study.ts";
-import { listCheckNotes } from "./terminal-output.ts";
+import {
+  describeMissingRuns,
+  describeSweepFailureRate,
+  listCheckNotes,
+} from "./terminal-output.ts";
 
 export interface SweepPageContext {
   readonly study: Study | undefined;
@@ -88,8 +99,9 @@ function renderPage(
   context: SweepPageContext,
   embedded: ReadonlyMap<string, string> | undefined,
 ): string {
-  const summary = summarizeSweep(head, lines);
-  const { groups, failureShare } = summary;
+  // Merged results that lack a shard are also marked as interrupted, so the page names no cause.
+  const { interrupted, ...uninterrupted } = head;
+  const summary = summarizeSweep(uninterrupted, lines);
   if (summary.matrix)
     return renderMatrixPage(
       summary.matrix,
@@ -103,9 +115,10 @@ function renderPage(
         ),
       embedded,
     );
-  const { verdict, runs, planned, broken, idle: unfailedControls, coverage, evidence } = summary;
+  const { groups, runs, planned, coverage, evidence } = summary;
+  const verdict = interrupted && summary.verdict === "holds" ? "unknown" : summary.verdict;
+  const results = { plan: head, lines, summary: { ...summary, verdict } };
   const groupIndexes = new Map(groups.map((each, index) => [groupId(each.scenario, each), index]));
-  const results = { plan: head, lines, summary };
   const view: SweepView = {
     version: `${head.tool} ${head.version}`,
     command: formatWholeSweep(head, (manner) => formatSweepCommand({ ...head, manner })),
@@ -113,29 +126,14 @@ function renderPage(
     seeds: head.seeds,
     ...(embedded && { isAlone: true }),
     verdict,
-    sentence: summary.sentence,
-    ...(groups[0] &&
-      verdict !== "holds" &&
-      !context.study && {
-        answer: `${formatFailureHeading(groups[0], results)} ${groups[0].shortest.reason}`,
-      }),
-    ...(head.stoppedAtFailure && { stoppedAtFailure: true }),
-    ...(head.interrupted && { isInterrupted: true }),
-    ...(listPlanVariants(head).some(Boolean) && { variedScenarios: head.scenarios }),
+    summary: createPageSummary(results, context.study),
     runs,
     planned,
-    ...(runs > 1 &&
-      hasBound(broken, failureShare) && { share: formatFailureRate(broken, failureShare) }),
+    scenarioNames: head.scenarios,
     scenarios: head.scenarios.flatMap((scenario) =>
       listPlanVariants(head).map(
         (variant): SweptScenario => ({
-          name: [
-            (head.scenarios.length > 1 || formatValues(variant?.values ?? {}) === "") && scenario,
-            formatValues(variant?.values ?? {}),
-            variant?.baseline && "without faults",
-          ]
-            .filter(Boolean)
-            .join(", "),
+          name: formatRowName(head, scenario, variant),
           replay: splitAtSeed((seed) => formatReproCommand({ scenario, seed, variant }, head)),
           runs: lines
             .filter((line) => line.scenario === scenario && line.variant?.index === variant?.index)
@@ -146,16 +144,62 @@ function renderPage(
     ...(context.study && {
       study: { study: context.study, formatReplay: createReplayFormatter(head) },
     }),
-    failures: groups.map((group) => failureView(group, context)),
-    idle: unfailedControls,
-    lines: listCheckNotes(results, !context.study).map(([label, text]) => [
-      label,
-      text.replace(" (see --verbose)", ""),
-    ]),
+    failureNames: groups.map(({ property, label = property, case: name }) =>
+      name === "" ? label : `${label} (${name})`,
+    ),
+    failures: listFailedChecks(results, true, maxFailureKinds).map((each) =>
+      failureView(each, results, context),
+    ),
     ...(evidence && { evidence }),
     ...(coverage && { coverage: { ...coverage, growth: computeCoverageGrowth(lines) } }),
   };
   return renderSweepPage(view);
+}
+
+/** Hundreds of kinds most likely share one cause, and the results file lists them all. */
+const maxFailureKinds = 40;
+
+const formatRowName = ({ scenarios }: SweepPlan, scenario: string, variant?: Variant): string => {
+  const values = formatValues(variant?.values ?? {});
+  return [
+    (scenarios.length > 1 || values === "") && scenario,
+    values,
+    variant?.baseline && "without faults",
+  ]
+    .filter(Boolean)
+    .join(", ");
+};
+
+const findOpeningFailure = ({ summary: { verdict, groups } }: SearchResults) =>
+  verdict === "holds" ? undefined : groups[0];
+
+/** A study opens with its outcome, and any other sweep with its first failure or its verdict. */
+function createPageSummary(results: SearchResults, study: Study | undefined): ResultSummary {
+  const { verdict, sentence } = results.summary;
+  const failure = findOpeningFailure(results);
+  const heading = failure && formatFailureHeading(failure, results);
+  const checks = (results.plan.interrupted ? "Some runs are missing. " : "") + capitalize(sentence);
+  const scope = [describeSweepFailureRate(results), describeMissingRuns(results)]
+    .flatMap((text) => (text ? `${capitalize(text)}.` : []))
+    .join(" ");
+  const lines = listCheckNotes(results, !study).map(
+    ([label, text]) => [label, text.replace(" (see --verbose)", "")] as const,
+  );
+  if (!study) {
+    const label = failure ? `${heading}: ${failure.shortest.reason}` : checks;
+    const details = [failure && checks, scope];
+    return { layout: { lines }, answer: { ...toVerdictAnswer(verdict, label), details } };
+  }
+  const allowance =
+    verdict === "holds" &&
+    study.outcome.tone === "bad" &&
+    "The checks allow this outcome: it is predicted, or no guarantee rules it out.";
+  return summarizeStudy(study, {
+    verdict,
+    reason: failure ? `${heading}. ${checks}` : checks,
+    details: [allowance, scope],
+    notes: lines.map(([, text]) => text),
+  });
 }
 
 function runView(
@@ -173,33 +217,36 @@ function runView(
   };
 }
 
-function failureView(group: FailureGroup, { place = "", shrunk }: SweepPageContext): FailureKind {
-  const { kind, scenario, case: inCase, property, label, runs, seeds, shortest: earliest } = group;
-  const shrunkEntry = [...shrunk].find(
-    ([, file]) =>
-      file.scenario === scenario &&
-      file.seed === earliest.seed &&
-      file.case === inCase &&
-      file.breaks.property === property,
-  );
-  const minimalRun = shrunkEntry && {
-    file: encodeURIComponent(shrunkEntry[0]),
-    replay: formatStoredReplay(join(place, shrunkEntry[0]), shrunkEntry[1]),
-    operations: shrunkEntry[1].operations.map(formatScriptOperation),
-    faults: shrunkEntry[1].faults.map(({ says }) => says),
-    timeline: shrunkEntry[1].timeline,
-  };
+function failureView(
+  { group, ...check }: ListedFailure,
+  results: SearchResults,
+  context: SweepPageContext,
+): FailureView {
+  if (group === undefined) return check;
+  const { seed, variant, replay, reason } = group.shortest;
+  const isStated = !context.study && group === findOpeningFailure(results);
   return {
-    result: kind,
-    scenario,
-    case: inCase,
-    property,
-    ...(label !== undefined && { label }),
-    runs,
-    smallestSeed: seeds[0]!,
-    soonest: earliest,
-    ...(minimalRun && { shrunk: minimalRun }),
+    verdict: check.verdict,
+    heading: formatFailureHeading(group, results),
+    texts: check.texts.filter((text) => !isStated || text !== reason),
+    example: { row: formatRowName(results.plan, group.scenario, variant), seed, replay },
+    shrunk: findShrunkView(group, context),
   };
+}
+
+function findShrunkView(group: FailureGroup, { place = "", shrunk }: SweepPageContext) {
+  for (const [name, file] of shrunk) {
+    const isSameRun = file.scenario === group.scenario && file.seed === group.shortest.seed;
+    if (!isSameRun || file.case !== group.case || file.breaks.property !== group.property) continue;
+    return {
+      file: encodeURIComponent(name),
+      replay: formatStoredReplay(join(place, name), file),
+      operations: file.operations.map(formatScriptOperation),
+      faults: file.faults.map(({ says }) => says),
+      timeline: file.timeline,
+    };
+  }
+  return undefined;
 }
 
 /** Returns the cumulative number of coverage features after each run. */

@@ -1,5 +1,6 @@
 /** Renders a page that compares several databases under the same requests and faults. */
 
+import { capitalize } from "../../properties/outcome/findings.ts";
 import { describeUncheckedInRun } from "../../properties/outcome/unchecked-expectations.ts";
 import type { ComparedSystem, Comparison } from "../../properties/results/comparison.ts";
 import type { RecordedInputs } from "../../properties/results/run-inputs.ts";
@@ -131,7 +132,7 @@ function renderViolations({ systems }: Comparison): Markup | undefined {
     const counterexample =
       operations.length > 0 &&
       markup`<p>Not linearizable${bounds === undefined ? "" : `, because ${bounds}`}:</p><ol>${steps}</ol>`;
-    return markup`<h3 class="sub">${system.name}</h3>${counterexample}${others.map((text) => markup`<p>${asSentence(text)}</p>`)}`;
+    return markup`<h3 class="sub">${system.name}</h3>${counterexample}${others.map((text) => markup`<p>${capitalize(text)}. </p>`)}`;
   });
   if (sections.length === 0) return undefined;
   return renderCollapsedPanel(
@@ -148,6 +149,3 @@ function renderViolations({ systems }: Comparison): Markup | undefined {
 const renderFooter = ({ requests, differsByCase }: Comparison): Markup =>
   markup`<footer>${!differsByCase && `All databases received the same ${requests.differBySystem ? "workload" : "requests at the same times"}, each through its own driver, under the same faults. `}A request's time includes its retries. A dash means that the metric does not apply to that database. Times are simulated, and the same version, scenario and seed reproduce this page byte for byte.</footer>
 `;
-
-const asSentence = (sentence: string | undefined): string =>
-  sentence === undefined ? "" : `${sentence[0]!.toUpperCase()}${sentence.slice(1)}. `;

@@ -1,6 +1,7 @@
 /** The requests of each tenant, phase or zone, which the rest of a result pools. */
 
 import { describePlaces } from "../../properties/facts/place-names.ts";
+import { formatShare } from "../../properties/facts/small-samples.ts";
 import { isPrecise } from "../../properties/metrics/bounds.ts";
 import { formatMetric, getMetricLabel } from "../../properties/metrics/metric-labels.ts";
 import { degradingWait } from "../../properties/outcome/availability.ts";
@@ -10,7 +11,7 @@ import type { Scorecard, ScorecardCell } from "../../properties/outcome/scorecar
 import { getCaseLabel } from "../../properties/results/lead.ts";
 import type { Measure } from "../../properties/results/measure.ts";
 import type { CaseResult, RunResult } from "../../properties/results/run-result.ts";
-import { countText, lengthText, shareText } from "../../sim/parts/text/number-text.ts";
+import { countText, lengthText } from "../../sim/parts/text/number-text.ts";
 
 type Describe = (find: (name: string) => Measure | undefined) => ScorecardCell | undefined;
 
@@ -30,7 +31,8 @@ const columns: Readonly<Record<string, Describe>> = {
   Served(find) {
     const share = find("requestsServed");
     if (share === undefined) return undefined;
-    return { tone: share.value < 1 ? "degraded" : "good", text: shareText(share.value) };
+    const text = formatShare(share.value, find("requests")?.value);
+    return { tone: share.value < 1 ? "degraded" : "good", text };
   },
   Throttled: describeCount("requestsThrottled"),
   "Not sent": describeCount("requestsNotSent"),

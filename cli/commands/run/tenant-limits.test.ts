@@ -33,14 +33,17 @@ const runCase = async (file: object) =>
 test("an import that throttles the application breaks its limit, and each tenant has a row [slow]", async (t) => {
   const { code, out, read } = await run(t, importFile, "--report", "page.html");
   t.is(code, 1);
-  const rows = [...out.matchAll(/^ {2}(web|import) +[\d,]+ +([\d.]+\s%)/gm)];
+  const rows = [...out.matchAll(/^ {2}(web|import) +[\d,]+ +([\d.]+\s%|\d+ of \d+)/gm)];
   t.deepEqual(
     rows.map(([, name]) => name),
     ["web", "import"],
   );
   const page = read("page.html").replaceAll(/<[^>]+>/g, " ");
   for (const [, name, share] of rows)
-    t.regex(page, new RegExp(`${name}\\s+[\\d,]+\\D*${share!.replace(/\s%/, "")}`));
+    t.regex(
+      page,
+      new RegExp(`${name}\\s+[\\d,]+\\D*${share!.replace(/\s%/, "").replaceAll(" ", "\\s")}`),
+    );
 });
 
 test("each case has a row for each phase, but Regions and written answers have none [slow]", async (t) => {
@@ -49,7 +52,7 @@ test("each case has a row for each phase, but Regions and written answers have n
   const cases = [{ name: "today" }, { name: "fix", table: { wcu: 50 } }];
   t.regex(
     (await run(t, { ...file, cases })).text,
-    /today: warm \d+ 100 % .*today: cold .*fix: warm .*fix: cold /,
+    /today: warm (\d+) \1 of \1 .*today: cold .*fix: warm .*fix: cold /,
   );
   const answered = { ...file, answer: { outcome: "{cold.requestsServed} served" } };
   const table = { regions: ["us-east-1", "eu-west-1"] };

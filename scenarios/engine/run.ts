@@ -252,14 +252,14 @@ export function planRun(
         source: input.workload ? undefined : cases[at]!.chosen,
         capacity: evaluateCapacity(scenario, cases[at]!, result, options, probeLimit),
       }));
-      markIdenticalCases(scenario, measured, details, input.changes);
+      const answers = details.map(({ capacity }) => capacity);
+      const result = buildResult(scenario, input, hashResolved(runs), cases, runs);
+      if (!skipsMetrics) markIdenticalCases(scenario, result, details, input.changes);
       markChangedKeys(
         scenario,
         cases.map(({ chosen }) => chosen),
         measured,
       );
-      const answers = details.map(({ capacity }) => capacity);
-      const result = buildResult(scenario, input, hashResolved(runs), runs);
       const setup = !skipsMetrics && describeRunSetup(cases, measured, input);
       const controls = listRunControls(scenario.file?.controls, configured);
       const added = { ...(setup && { setup }), ...(controls[0] && { controls }) };

@@ -7,7 +7,7 @@ import type { Scenario } from "../scenario.ts";
 import { guardFaultEffects } from "./evaluate/fault-effects.ts";
 import { chooseLead } from "./evaluate/lead.ts";
 import { guardOmittedSystems } from "./evaluate/omitted-systems.ts";
-import type { PrepareOptions } from "./prepare/prepare.ts";
+import type { PreparedCase, PrepareOptions } from "./prepare/prepare.ts";
 import type { CaseRun } from "./run-case.ts";
 import { tool, version } from "./version.ts";
 
@@ -15,12 +15,13 @@ export function buildResult(
   scenario: Scenario,
   { seed, changes }: PrepareOptions,
   configHash: string,
+  prepared: readonly PreparedCase[],
   runs: readonly CaseRun[],
 ): RunRecording["result"] {
   const results = runs.map(({ recording }) => recording.result);
   if (scenario.file?.requireFaultEffects !== false) guardFaultEffects(results);
   guardOmittedSystems(scenario, results[0]!);
-  const lead = chooseLead(scenario, results);
+  const lead = chooseLead(scenario, prepared, results);
   const verdict = worstVerdict(results.map((result) => result.verdict));
   return {
     tool,

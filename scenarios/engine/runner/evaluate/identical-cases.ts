@@ -2,11 +2,10 @@
 
 import { describeIdenticalRun } from "../../../../properties/outcome/identical-runs.ts";
 import { getCaseLabel } from "../../../../properties/results/lead.ts";
-import type { CaseResult, IdenticalRun } from "../../../../properties/results/run-result.ts";
+import type { IdenticalRun, RunResult } from "../../../../properties/results/run-result.ts";
 import { canonicalText } from "../../../../sim/kernel/trace/canonical-text.ts";
 import { listEdits } from "../../overrides/variants.ts";
 import type { Case, Scenario } from "../../scenario.ts";
-import { chooseLead } from "./lead.ts";
 
 export interface FinishedCase {
   readonly label: string;
@@ -44,13 +43,12 @@ export function findIdenticalRuns(
 /** Adds `identicalTo` to the results, in place, and a warning if the user can have caused it. */
 export function markIdenticalCases(
   scenario: Scenario,
-  results: readonly CaseResult[],
+  run: RunResult,
   inputs: readonly { readonly source: Case | undefined; readonly capacity: unknown }[],
   changes: object,
 ): void {
+  const results = run.cases;
   if (new Set(results.map(({ fingerprint }) => fingerprint)).size === results.length) return;
-  const lead = chooseLead(scenario, results);
-  const run = { cases: results, ...(lead && { lead }) };
   const finished = results.map((result, index) => ({
     label: getCaseLabel(run, result),
     system: result.system,

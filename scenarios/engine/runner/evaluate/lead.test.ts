@@ -1,8 +1,15 @@
 import test from "ava";
+import { getCaseLabel } from "../../../../properties/results/lead.ts";
+import { poisson } from "../../../../sim/client/workload/arrivals.ts";
+import { uniformKeys } from "../../../../sim/client/workload/keys.ts";
+import { openLoop } from "../../../../sim/client/workload/workload.ts";
+import { ms } from "../../../../sim/kernel/time.ts";
 import leaseLength from "../../../catalog/generated/outage-by-lease-length.generated.ts";
 import { parseScenario } from "../../../scenario-file/scenario-file.ts";
+import { dynamodb } from "../../../systems/dynamodb.ts";
 import { scenarioFiles } from "../../../test/baselines/scenario-names.test-helper.ts";
-import type { Scenario } from "../../scenario.ts";
+import { runScenario } from "../../run.ts";
+import { type Scenario, scenario } from "../../scenario.ts";
 import { simulate } from "../../testing/simulate.ts";
 import { listUnknownLeadNames, resolveLead, validateLead } from "./lead.ts";
 
@@ -40,14 +47,47 @@ test("the lead of every catalog scenario names an existing picture and existing 
   }
 });
 
+test("a case in code that has no name is labeled with the level that ran [slow]", (t) => {
+  const createWorkload = (reads: "strong" | "eventual") =>
+    openLoop({
+      arrivals: poisson({ perSecond: 10 }),
+      writes: 0.5,
+      keys: uniformKeys({ keys: 5 }),
+      reads,
+    });
+  const [strong, eventual] = [createWorkload("strong"), createWorkload("eventual")];
+  const { topology } = leaseLength;
+  const unnamed = { system: dynamodb(), expect: [] };
+  const base = scenario({
+    name: "a",
+    topology,
+    workload: strong,
+    duration: ms(300),
+    cases: [unnamed],
+  });
+  const getLabel = (changes: Partial<Scenario>, options = {}) => {
+    const run = { seed: 1, mode: "fast", record: false, ...options } as const;
+    const { result } = runScenario({ ...base, ...changes }, run).recording;
+    return getCaseLabel(result, result.cases[0]!);
+  };
+  t.is(getLabel({}), "dynamodb:strong");
+  t.is(getLabel({ workload: eventual }), "dynamodb");
+  t.is(getLabel({}, { workload: eventual }), "dynamodb");
+  const tenants = [{ name: "web", workload: eventual, zones: { a: 1 } }];
+  t.is(getLabel({ tenants }), "dynamodb:strong or eventual");
+  t.is(getLabel({ cases: [{ ...unnamed, name: "dynamodb" }] }), "dynamodb");
+  t.is(getLabel({ lead: { labels: { dynamodb: "mine" } } }), "mine");
+  t.is(getLabel({ generate: () => base }), "dynamodb");
+});
+
 test("a file's metric that needs a Region is reported in the file's own words [slow]", async (t) => {
-  const scenario = await parseScenario(`systems: [dynamodb]
+  const file = await parseScenario(`systems: [dynamodb]
 table: { regions: [us-east-1, eu-west-1] }
 workload: { rate: 5/s, writes: 100% }
 duration: 2s
 metrics: [writesNotReplicated]`);
   t.regex(
-    listUnknownLeadNames(simulate(scenario, { seed: 1 })).join(),
+    listUnknownLeadNames(simulate(file, { seed: 1 })).join(),
     /^"writesNotReplicated" in metrics .*: did you mean [\w-]+\.writesNotReplicated\?$/,
   );
 });

@@ -12,8 +12,9 @@ import { type Lead, leadPictures } from "../../../../properties/results/lead.ts"
 import type { CaseResult, RunResult } from "../../../../properties/results/run-result.ts";
 import { validateOptions } from "../../../../sim/parts/settings/options.ts";
 import { findNearestName, suggestNearest } from "../../../../sim/parts/text/nearest.ts";
-import { addCaseLevel } from "../../level-label.ts";
+import { addLevelToName } from "../../level-label.ts";
 import type { Scenario } from "../../scenario.ts";
+import type { PreparedCase } from "../prepare/prepare.ts";
 import { type Answer, type AnswerPart, hasParts, isNamed, renderParts } from "./answer.ts";
 
 /** Replaces case names with indexes. If the run lacks one of the cases, the default cases are used. */
@@ -29,23 +30,31 @@ export function resolveLead(
   return { ...rest, cases: contrast === undefined ? [main] : [main, contrast] };
 }
 
+/** Labels a case that is named after its system, with any level at which its clients ran. */
+function labelSystem({ file, generate }: Scenario, { chosen, name, assembled }: PreparedCase) {
+  const { column, system } = chosen;
+  if (file?.hasCases) return column?.name;
+  // A generator draws other levels for each seed, so none of them describes a study's row.
+  if (!column && (chosen.name !== undefined || generate)) return undefined;
+  const workloads = assembled.clientGroups.map(({ workload }) => workload);
+  // A scenario file's system is labeled as the file spells it, such as "postgres:local".
+  const label = addLevelToName(column?.name ?? name, system, workloads);
+  return column || label !== name ? label : undefined;
+}
+
 /** A user's own system may label its metrics. The result carries those labels in its lead. */
 function addSystemLabels(
   lead: Lead | undefined,
-  scenario: Pick<Scenario, "cases" | "file" | "workload" | "tenants">,
+  scenario: Scenario,
+  prepared: readonly PreparedCase[],
   cases: readonly CaseResult[],
 ): Lead | undefined {
   const labels = scenario.cases
     .flatMap(({ system }) => Object.entries(getSystemChecks(system).headline?.names ?? {}))
     .filter(([name]) => cases.some((each) => Object.hasOwn(each.measures, name)));
-  // A scenario file's system is labeled as the file spells it, such as "postgres:local".
-  for (const [index, each] of scenario.cases.entries()) {
-    const name = each.column?.name;
-    if (name === undefined) continue;
-    labels.push([
-      cases[index]!.name,
-      scenario.file?.hasCases ? name : addCaseLevel(name, each, scenario),
-    ]);
+  for (const each of prepared) {
+    const label = labelSystem(scenario, each);
+    if (label !== undefined) labels.push([each.name, label]);
   }
   if (labels.length === 0) return lead;
   return { ...lead, labels: { ...Object.fromEntries(labels), ...lead?.labels } };
@@ -57,11 +66,12 @@ function addSystemLabels(
  * does.
  */
 export function chooseLead(
-  scenario: Pick<Scenario, "lead" | "cases" | "file" | "workload" | "tenants">,
+  scenario: Scenario,
+  prepared: readonly PreparedCase[],
   cases: readonly CaseResult[],
 ): Lead | undefined {
   const given = scenario.lead && resolveLead(scenario.lead, cases);
-  const lead = addSystemLabels(given, scenario, cases);
+  const lead = addSystemLabels(given, scenario, prepared, cases);
   if (scenario.lead?.cases !== undefined || cases.length < 2) return lead;
   const isScenarioFile = scenario.cases.every(({ column }) => column !== undefined);
   const ranks = cases.map((each) => {

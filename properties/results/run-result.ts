@@ -165,7 +165,7 @@ export interface CaseResult {
   readonly facts: CaseFacts;
   /** The answer for this case's table. */
   readonly capacity?: RunCapacity;
-  /** The keys in which a file's case differs from the first, such as "parallel: 2". */
+  /** The keys in which a file's case differs from the first, such as "parallel: 2". The first lists only settings. */
   readonly changedKeys?: readonly string[];
   /** Empty if the run stopped early. It is not enumerable, so a copy or a stored result lacks it. */
   readonly metrics?: Metrics;

@@ -89,6 +89,26 @@ cases:
   t.regex(await withFile(t, back + cases)("--seed=1"), /^▲ fixed /m);
 });
 
+test("the first case shows its settings in which another case differs [slow]", async (t) => {
+  const file = (first: string) => `systems: [dynamodb]
+settings: { heartbeat: 150ms }
+workload: { rate: 10/s }
+duration: 1s
+cases:
+  - { name: first, ${first} }
+  - { name: second, settings: { leaderLease: 4s } }`;
+  for (const [first, changed] of [
+    ["settings: { leaderLease: 3s }", ["leaderLease: 3s"]],
+    ["system: { system: dynamodb, client: { timeout: 2s } }", ["timeout: 2s"]],
+    ["workload: { rate: 5/s }", undefined],
+  ] as const) {
+    const { cases } = JSON.parse(await withFile(t, file(first))("--seed=1 --json"));
+    t.deepEqual(cases[0].changedKeys, changed, first);
+  }
+  const out = await withFile(t, file("settings: { leaderLease: 3s }"))("--seed=1");
+  t.regex(out, /^ +first +leaderLease: 3s\b.*\n +second +leaderLease: 4s\b/m);
+});
+
 test("a closed loop states its throughput, and no duration that it cannot know [slow]", async (t) => {
   const { directory, type } = createTestCli(t);
   writeFileSync(

@@ -1,4 +1,4 @@
-/** Names the keys in which each case of a file differs from its first case. */
+/** Names the keys in which each case of a file differs from its first case, and that case's settings. */
 
 import type { CaseResult } from "../../../../properties/results/run-result.ts";
 import type { Case, Scenario } from "../../scenario.ts";
@@ -12,12 +12,28 @@ export function markChangedKeys(
   // The names of a demonstration's cases say what they change.
   if (file?.caseKeys === undefined || isDemonstration) return;
   const [first, ...others] = cases.map(({ name = "" }) => file.caseKeys![name]);
-  for (const [at, keys] of others.entries()) {
-    const changedKeys =
-      first && keys ? [...new Set(listChanges("", omitReplaced(first, keys), keys))] : [];
-    if (changedKeys.length > 0) Object.assign(results[at + 1] ?? {}, { changedKeys });
-  }
+  if (first === undefined) return;
+  const changes = [
+    others.flatMap((keys) => listOwnSettings(first, keys ?? first)),
+    ...others.map((keys = first) => listChanges("", omitReplaced(first, keys), keys)),
+  ];
+  for (const [at, own] of changes.entries())
+    if (own.length > 0) Object.assign(results[at] ?? {}, { changedKeys: [...new Set(own)] });
 }
+
+type FileKeys = Readonly<Record<string, unknown>>;
+
+/**
+ * Lists the settings that the file gives the first case, and in which another case differs. The
+ * lines about the setup and the table describe the first case, but omit its settings.
+ */
+const listOwnSettings = (first: FileKeys, other: FileKeys): readonly string[] =>
+  ["settings", "client"].flatMap((key) => {
+    const [own, others] = [first, other].map((keys) =>
+      Object.assign({}, keys[key], Object([keys.systems].flat()[0])[key]),
+    );
+    return listChanges(key, others, { ...others, ...own });
+  });
 
 /** A switch to on-demand mode implies that the provisioned capacity is gone. */
 const omitReplaced = (first: object, { table }: { table?: unknown }): unknown =>

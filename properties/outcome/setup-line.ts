@@ -184,7 +184,11 @@ function describeTimes({ from, until }: FaultBand): string {
 }
 
 /** Without `setup.simulated`, the line has only the systems and the faults. */
-export function formatRunSetup(result: RunResult, detail: SetupDetail = "usual") {
+export function formatRunSetup(
+  result: RunResult,
+  detail: SetupDetail = "usual",
+  simulated = result.setup?.simulated,
+) {
   const cases = result.cases.map((each, index): LabeledSetup => {
     const faults = summarizeFaults(each.faults, detail === "full");
     // The count of injected faults omits some, such as a torn write on a machine that never crashes.
@@ -195,7 +199,7 @@ export function formatRunSetup(result: RunResult, detail: SetupDetail = "usual")
         : "";
     return {
       database: each.system,
-      ...result.setup?.simulated?.[index],
+      ...simulated?.[index],
       label: getCaseLabel(result, each),
       faults: faults && { ...faults, text: faults.text + suffix },
     };

@@ -31,9 +31,9 @@ export interface CaseInputs {
 export interface RunSetup {
   /** Distinct names such as "DynamoDB", in case order. */
   readonly systems: readonly string[];
-  /** A few sentences with the databases, the table, the workload and the faults. */
+  /** The setup line, after "Setup:". */
   readonly text: string;
-  /** One line with the main values that all cases share, which may be none. */
+  /** The setup line without the faults in which the cases differ. */
   readonly summary?: string;
   /** For each of the run's cases, a few sentences with its full setup and its changed settings. */
   readonly cases?: readonly string[];

@@ -260,7 +260,7 @@ export function planRun(
         cases.map(({ chosen }) => chosen),
         measured,
       );
-      const setup = !skipsMetrics && describeRunSetup(cases, measured, input);
+      const setup = !skipsMetrics && describeRunSetup(cases, result, input);
       const controls = listRunControls(scenario.file?.controls, configured);
       const added = { ...(setup && { setup }), ...(controls[0] && { controls }) };
       const source = [result.source, ...probePlacements(scenario, probeLimit)].join("; ");

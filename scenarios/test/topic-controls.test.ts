@@ -2,6 +2,7 @@
 
 import test from "ava";
 import { describeCap } from "../../properties/outcome/case-cells.ts";
+import { summarizeFaults } from "../../properties/outcome/setup-line.ts";
 import type { CaseResult } from "../../properties/results/run-result.ts";
 import { parseDuration } from "../../sim/parts/text/duration-text.ts";
 import cpVsAp from "../catalog/generated/cp-vs-ap.generated.ts";
@@ -103,9 +104,13 @@ for (const [topic, listClaims] of topics)
         const texts = [
           run.sentence,
           run.explanation,
-          run.setup!.summary!.replaceAll("\u00a0", " "),
+          run.setup!.summary,
+          // The setup line gives the length of a fault that all cases share by its start and end.
+          summarizeFaults(run.cases.flatMap(({ faults }) => faults))?.length,
           ...run.cases.map(({ label }) => label),
-        ].join();
+        ]
+          .join()
+          .replaceAll("\u00a0", " ");
         const answer = `${run.sentence} ${run.cause}`;
         t.truthy(run.explanation, context);
         t.true(answer.split(/\s+/).length <= 40, context);

@@ -46,13 +46,13 @@ test("a case's note appears only in the listed setups, and does not change the r
     readFileSync(join(directory, "o/report.html"), "utf8"),
     /tuned: Its lease is 3\ss\..*A &lt;b&gt;lease delays/s,
   );
-  t.regex(setup!.summary!, /^DynamoDB, 10 requests\/s for 1\ss, faults of 100\sms$/);
+  t.regex(setup!.summary!, /^DynamoDB .*, 10 requests\/s for 1\ss\. Faults of 100\sms\.$/);
   t.deepEqual(
     setup!.cases!.map((text) => text.includes("writeQuorum=3")),
     [false, true],
   );
   const unequal = await run("b.yaml --set cases.1.workload.rate=20/s --no-report");
-  t.regex(unequal.setup!.summary!, /^DynamoDB, requests for 1\ss/);
+  t.regex(unequal.setup!.summary!, /^DynamoDB .*, 10 requests\/s or 20 requests\/s for 1\ss\./);
 });
 
 test("a note with an unknown placeholder is an error at its position", async (t) => {

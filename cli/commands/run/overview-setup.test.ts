@@ -47,7 +47,10 @@ test("each topic has its setup and a picture of its cluster, under a title with 
   t.true(sections.reduce((sum, { bytes }) => sum + bytes, 0) < 40_000);
   const [election, quorum, cap, gsi, hot] = sections;
 
-  t.regex(election!.setup, /Fault at 1 s for 4 s: the leader crashed\..*: a follower crashed\./);
+  t.regex(
+    election!.setup,
+    /From 1 s to 5 s, the leader crashed\. Workload.*, a follower crashed\./,
+  );
   t.regex(election!.alternative, /old leader, down.*new leader, waiting/);
   t.is(election!.count(".film-lease"), 1);
 
@@ -57,7 +60,7 @@ test("each topic has its setup and a picture of its cluster, under a title with 
 
   t.regex(
     cap!.setup,
-    /DynamoDB \(strong reads\)\..*Dynamo\..*Cassandra \(reads and writes at ONE\)/,
+    /DynamoDB \(strong reads\)\..*Dynamo \(R1W1 quorums\)\..*Cassandra \(ONE\)\./,
   );
   t.regex(cap!.caption, /separates zone a from zones b, c\. .* this attempt is not served/);
   t.regex(cap!.alternative, /zone a: leader.*zone c: follower/);
@@ -69,7 +72,10 @@ test("each topic has its setup and a picture of its cluster, under a title with 
   t.regex(gsi!.caption, /the GSI, where \S+ receives it 1\.95 s after/);
   t.is(gsi!.count(".film-arrow"), 1);
 
-  t.regex(hot!.setup, /10,000 WCU\..* 1 key, .* 1 key in 50 shards, 50 KB items.* No fault\./);
+  t.regex(
+    hot!.setup,
+    /No faults\. Table: .*10,000 WCU\..* 1 key, .* 1 key in 50 shards, 50 KB items/,
+  );
   // The workload has 243 writes of 50 WCU in 6 s.
   t.regex(hot!.caption, /busiest of 10 partitions received 2,025 WCU .* limit is 1,000\.$/);
   const countBars = (tone: string) => hot!.count(`rect[fill="var(--${tone})"]`);
@@ -90,12 +96,12 @@ controls: { wcu: { set: table.wcu, values: [100, 200] } }`;
   const files = { "a.yaml": controlled, "b.yaml": controlled };
   for (const [flags, expected] of [
     ["--set wcu=200", /Table: provisioned, .* 200 WCU\./],
-    ["--set faults.0.for=500ms", /Fault at 200 ms for 500 ms: /],
+    ["--set faults.0.for=500ms", /From 200 ms to 700 ms, a follower crashed\. Table: /],
     [
       "--rate 30/s --item-bytes 2KB --duration 2s",
       /30 requests per second .* for 2 s, .* 2 KB items/,
     ],
-    ["--system mongodb", /MongoDB[^.]*\. Workload: .* a secondary crashed\./],
+    ["--system mongodb", /MongoDB[^.]*\. From .* a secondary crashed\. Workload: /],
   ] as const)
     t.regex(
       (await runOverview(t, `a.yaml b.yaml --no-report --verbose ${flags}`, files)).text,
@@ -110,7 +116,10 @@ test("other deployments have a setup, a title and a legible picture [check]", as
     "b.yaml": `${plain}table: { regions: [us-east-1, eu-west-1] }`,
   });
   t.is(title, "A simulation of PostgreSQL, MySQL and DynamoDB");
-  t.regex(sections[0]!.setup, /PostgreSQL.* 3 faults occurred\..*MySQL.* 3 faults occurred\./);
+  t.regex(
+    sections[0]!.setup,
+    /PostgreSQL[^.]*\. From 100 ms to 150 ms, [^.]*; from 300 ms to 350 ms, [^.]*\. Workload.*MySQL[^.]*\. From 100 ms /,
+  );
   t.regex(sections[1]!.setup, /in 2 Regions\. Workload of 2 groups of clients, per group: 10 req/);
   t.deepEqual([".film-zone", '.film-zone[x="0"]'].map(sections[1]!.count), [6, 2]);
 });

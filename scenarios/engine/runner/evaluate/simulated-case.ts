@@ -27,12 +27,12 @@ export function describeSimulatedCase(
   isReplaced = false,
   hasFaults = prepared.assembled.schedule.length > 0,
 ): SimulatedCase {
-  const { clientGroups: groups } = prepared.assembled;
+  const { system, clientGroups: groups } = prepared.assembled;
   const assumed = listAssumptions(prepared, isReplaced, hasFaults);
   const levels = describeLevels(prepared);
   const functionFaults = summarizeFaults(listFunctionFaults(prepared));
   return {
-    database: getTitle(prepared),
+    database: getSystemChecks(system).getTitle?.(getSettingValues(system)) ?? system.name,
     ...(levels && { levels }),
     ...(groups.length > 0 && describeLoad(prepared)),
     ...(groups.length > 0 &&
@@ -43,7 +43,7 @@ export function describeSimulatedCase(
 }
 
 /** `fails-during` is an option of a consumer, but a fault to the reader of a result. */
-export function listFunctionFaults({ chosen: { table }, assembled }: PreparedCase): FaultBand[] {
+function listFunctionFaults({ chosen: { table }, assembled }: PreparedCase): FaultBand[] {
   const hasStream = table && getSystemChecks(assembled.system).meter;
   return (hasStream ? listConsumers(table) : []).flatMap(({ name, failsDuring }) =>
     failsDuring
@@ -54,14 +54,6 @@ export function listFunctionFaults({ chosen: { table }, assembled }: PreparedCas
       : [],
   );
 }
-
-export const getTitle = ({ assembled: { system } }: PreparedCase): string =>
-  getSystemChecks(system).getTitle?.(getSettingValues(system)) ?? system.name;
-
-export const describeDuration = (groups: readonly ClientGroup[]): string =>
-  lengthText(
-    Math.max(...groups.map(({ until }) => until)) - Math.min(...groups.map(({ from }) => from)),
-  );
 
 /** The rate of all open-loop groups and the workers of all closed-loop groups, from a time on. */
 interface LoadPeriod {
@@ -116,13 +108,6 @@ function formatLoad(periods: readonly LoadPeriod[]): string {
   return parts.flat().join(" and ") || "no requests";
 }
 
-/** Returns undefined unless the workload is one constant rate. */
-export function describeTotalRate(groups: readonly ClientGroup[]): string | undefined {
-  const periods = listLoadPeriods(groups);
-  const isOpen = groups.every(({ workload }) => workload.arrivals.kind === "open");
-  return isOpen && periods.length === 1 ? formatLoad(periods) : undefined;
-}
-
 function describeLoad({ assembled }: PreparedCase): Pick<SimulatedCase, "load" | "duration"> {
   const {
     clientGroups: groups,
@@ -133,7 +118,7 @@ function describeLoad({ assembled }: PreparedCase): Pick<SimulatedCase, "load" |
   // The times of the faults would otherwise seem to contradict the length of the load.
   const idle =
     schedule.length > 0 && loadEnds > end ? `, then idle until ${lengthText(loadEnds)}` : "";
-  const duration = describeDuration(groups) + idle;
+  const duration = lengthText(end - Math.min(...groups.map(({ from }) => from))) + idle;
   const logs = groups.flatMap(({ workload: { arrivals } }) => ("log" in arrivals ? arrivals : []));
   if (logs.length === groups.length) {
     const count = logs.reduce((sum, { log }) => sum + log.times.length, 0);

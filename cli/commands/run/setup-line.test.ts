@@ -62,6 +62,7 @@ for (const [keys, levels, assumed = ""] of [
   });
 
 const worker = "workers: 1, thinkTime: 100ms";
+const readBack = "readBack: { after: 10ms }";
 const phases = (...loads: readonly string[]) =>
   `phases: { ${loads.map((load, at) => `p${at}: { until: ${at + 1}s, ${load} }`).join(", ")} }`;
 
@@ -78,6 +79,11 @@ for (const [keys, load] of [
   [
     "tenants: { a: { rate: 5/s }, b: { rate: 10/s, from: 1s } }\nduration: 2s",
     "5 requests/s for 1 s, then 15 for 1 s",
+  ],
+  [`workload: { rate: 5/s, ${readBack} }\nduration: 1s`, "5 requests/s plus read-backs for 1 s"],
+  [
+    phases(`rate: 5/s, ${readBack}`, "rate: 9/s"),
+    "5 requests/s for 1 s, then 9 for 1 s, plus read-backs",
   ],
   [
     "workload: { rate: [5/s:1s, 0/s:1s, 9/s:1s] }",

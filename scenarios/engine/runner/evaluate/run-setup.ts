@@ -87,11 +87,17 @@ function describeTable({ chosen: { table }, assembled }: PreparedCase): string |
 
 /** Every group has the same number of entries. One that does not apply is empty. */
 function listWorkloadFacts({ workload, from, until }: ClientGroup): readonly string[] {
-  const { Rate: rate, Requests: requests, Keys: keys = "" } = describeWorkload(workload);
+  const {
+    Rate: rate,
+    Requests: requests,
+    Keys: keys = "",
+    "Read back": readBack,
+  } = describeWorkload(workload);
   return [
     `${rate ? `${rate.replace(" per second", " requests per second")} (${requests})` : requests} for ${lengthText(until - from)}`,
     keys,
     isRecorded(workload) ? "" : `${bytesText(computeMaxItemSize(workload))} items`,
+    readBack ? `a read of ${readBack}` : "",
     workload.retries ? "" : "no retries",
   ];
 }

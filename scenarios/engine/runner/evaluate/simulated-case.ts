@@ -119,21 +119,23 @@ function describeLoad({ assembled }: PreparedCase): Pick<SimulatedCase, "load" |
   const idle =
     schedule.length > 0 && loadEnds > end ? `, then idle until ${lengthText(loadEnds)}` : "";
   const duration = lengthText(end - Math.min(...groups.map(({ from }) => from))) + idle;
+  // These reads are not in the rate, and are stale only if they miss the write that they test.
+  const readBacks = groups.some(({ workload }) => workload.readBack) ? " plus read-backs" : "";
   const logs = groups.flatMap(({ workload: { arrivals } }) => ("log" in arrivals ? arrivals : []));
   if (logs.length === groups.length) {
     const count = logs.reduce((sum, { log }) => sum + log.times.length, 0);
-    return { load: `${countOf(count, "request")} in ${duration}` };
+    return { load: `${countOf(count, "request")}${readBacks} in ${duration}` };
   }
   const periods = listLoadPeriods(groups);
   if (periods.length === 1 || periods.length > maxListedPeriods)
-    return { load: formatLoad(periods), duration };
+    return { load: formatLoad(periods) + readBacks, duration };
   const phases = periods.map((each, at) => {
     const load = formatLoad([each]);
     const isUnitStated = at > 0 && !each.workers && periods[at - 1]!.rate > 0;
     const length = lengthText((periods[at + 1]?.from ?? end) - each.from);
     return `${isUnitStated ? load.replace(/ requests?\/s/, "") : load} for ${length}`;
   });
-  return { load: phases.join(", then ") + idle };
+  return { load: phases.join(", then ") + (readBacks && `,${readBacks}`) + idle };
 }
 
 function describeLevels({ assembled: { system, clientGroups, deployment } }: PreparedCase) {

@@ -42,28 +42,24 @@ export const billRows = (
   ]),
   ["unused capacity", "", "", "–", dollarText(unused)],
   formatTotal("total per month", month),
-  ...committed.map(committedRow),
+  ...committed.map((each) => formatTotal(`with ${each.what}`, each)),
   ...(month12 ? [formatTotal("total in month 12", month12)] : []),
   formatTotal(`total for ${basis}`, run),
   ...(prewarming
     ? [
-        [
-          "pre-warming, once",
-          "",
-          "",
-          dollarText(prewarming.dollars),
-          dollarText(prewarming.dollars),
-        ],
+        formatTotal("pre-warming, once", {
+          onDemand: prewarming.dollars,
+          provisioned: prewarming.dollars,
+        }),
       ]
     : []),
 ];
 
-const formatTotal = (name: string, { onDemand, provisioned }: CostByMode): readonly string[] => [
+const formatTotal = (name: string, costs: CostByMode | CommitmentCost): readonly string[] => [
   name,
   "",
   "",
-  dollarText(onDemand),
-  dollarText(provisioned),
+  ...[costs.onDemand, costs.provisioned].map((it) => (it === undefined ? "–" : dollarText(it))),
 ];
 
 /** Names a line by its usage category (`what`), or by the index (`of`) if it refers to one. */
@@ -71,14 +67,6 @@ function formatLineName({ what, of }: MonthlyLine): string {
   if (of === undefined) return what;
   return what === "reads" ? `reads from ${of}` : `writes to ${of}`;
 }
-
-const committedRow = ({ what, onDemand, provisioned }: CommitmentCost): readonly string[] => [
-  `with ${what}`,
-  "",
-  "",
-  onDemand === undefined ? "–" : dollarText(onDemand),
-  provisioned === undefined ? "–" : dollarText(provisioned),
-];
 
 /**
  * Formats the amounts for the run and the month. Storage has an amount for the month only if its

@@ -2,31 +2,27 @@
 
 import { freeCapacityUnits } from "../../sim/parts/items/prices.ts";
 import { countText, dollarText } from "../../sim/parts/text/number-text.ts";
+import type { CapacityTargets } from "../results/capacity-result.ts";
 import { describeUnpricedRegions } from "./bill-text.ts";
 import type { CapacityPlan, PlanCosts } from "./capacity-plan.ts";
-
-interface CostLimit {
-  readonly maxThrottled?: number | undefined;
-  readonly maxCost?: number | undefined;
-}
 
 /**
  * Returns the cost of the most expensive of the first 12 months. A table must not meet a cost limit
  * by throttling, so the cost is that of serving every request, unless throttling has its own limit.
  */
-export function computeLimitedCost(plan: PlanCosts, { maxThrottled }: CostLimit): number {
+export function computeLimitedCost(plan: PlanCosts, { maxThrottled }: CapacityTargets): number {
   const { monthlyCost, month12Cost = monthlyCost, unthrottledCost } = plan;
   if (unthrottledCost === undefined || maxThrottled !== undefined) return month12Cost;
   return unthrottledCost.month12Dollars ?? unthrottledCost.dollars;
 }
 
-export const exceedsMaxCost = (plan: PlanCosts, limit: CostLimit): boolean =>
+export const exceedsMaxCost = (plan: PlanCosts, limit: CapacityTargets): boolean =>
   limit.maxCost !== undefined && computeLimitedCost(plan, limit) > limit.maxCost;
 
-export const isCostUnknown = (plan: CapacityPlan, { maxCost }: CostLimit): boolean =>
+export const isCostUnknown = (plan: CapacityPlan, { maxCost }: CapacityTargets): boolean =>
   maxCost !== undefined && plan.missingCosts !== undefined;
 
-export function describeCost(plan: CapacityPlan, limit: CostLimit): readonly string[] {
+export function describeCost(plan: CapacityPlan, limit: CapacityTargets): readonly string[] {
   const { mode, monthlyCost, month12Cost = monthlyCost } = plan;
   const { maxCost = Number.POSITIVE_INFINITY } = limit;
   const aboveLimit = `, above the limit of ${dollarText(limit.maxCost ?? 0)}`;

@@ -255,11 +255,7 @@ export function planRun(
       const answers = details.map(({ capacity }) => capacity);
       const result = buildResult(scenario, input, hashResolved(runs), cases, runs);
       if (!skipsMetrics) markIdenticalCases(scenario, result, details, input.changes);
-      markChangedKeys(
-        scenario,
-        cases.map(({ chosen }) => chosen),
-        measured,
-      );
+      markChangedKeys(scenario, cases, measured);
       const setup = !skipsMetrics && describeRunSetup(cases, result, input);
       const controls = listRunControls(scenario.file?.controls, configured);
       const added = { ...(setup && { setup }), ...(controls[0] && { controls }) };

@@ -1,17 +1,18 @@
 /** Names the keys in which each case of a file differs from its first case, and that case's settings. */
 
 import type { CaseResult } from "../../../../properties/results/run-result.ts";
-import type { Case, Scenario } from "../../scenario.ts";
+import type { Scenario } from "../../scenario.ts";
+import type { PreparedCase } from "../prepare/prepare.ts";
 
 /** @param cases the source of each result */
 export function markChangedKeys(
   { file, isDemonstration }: Scenario,
-  cases: readonly Case[],
+  cases: readonly PreparedCase[],
   results: readonly CaseResult[],
 ): void {
   // The names of a demonstration's cases say what they change.
   if (file?.caseKeys === undefined || isDemonstration) return;
-  const [first, ...others] = cases.map(({ name = "" }) => file.caseKeys![name]);
+  const [first, ...others] = cases.map(({ chosen }) => file.caseKeys![chosen.name ?? ""]);
   if (first === undefined) return;
   const changes = [
     others.flatMap((keys) => listOwnSettings(first, keys ?? first)),

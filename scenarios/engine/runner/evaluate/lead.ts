@@ -142,24 +142,25 @@ export function validateLead({ lead, cases }: Pick<Scenario, "lead" | "cases">):
   if (lead === undefined) return;
   if (typeof lead !== "object" || lead === null || Array.isArray(lead))
     throw new RangeError('invalid lead: expected an object such as { picture: "availability" }');
-  const requireName = (noun: string, name: unknown, valid: readonly string[]): void => {
-    if (valid.includes(name as string)) return;
-    throw new RangeError(
-      `unknown ${noun} "${name}" in lead: ${suggestNearest(String(name), valid)}${noun === "case" ? spreadHint : ""}`,
-    );
-  };
   for (const key of Object.keys(lead))
-    requireName("key", key, ["picture", "cases", "metrics", "labels"]);
-  if (lead.picture !== undefined) requireName("picture", lead.picture, leadPictures);
+    requireName("lead", "key", key, ["picture", "cases", "metrics", "labels"]);
+  if (lead.picture !== undefined) requireName("lead", "picture", lead.picture, leadPictures);
   if (lead.metrics !== undefined && !Array.isArray(lead.metrics))
     throw new RangeError("invalid lead.metrics: expected a list of metric names");
   if (lead.cases === undefined) return;
   if (!Array.isArray(lead.cases) || ![1, 2].includes(lead.cases.length))
     throw new RangeError("invalid lead.cases: expected a list of one or two case names");
-  for (const name of lead.cases) requireName("case", name, listCaseNames(cases));
+  for (const name of lead.cases) requireName("lead", "case", name, listCaseNames(cases));
 }
 
 const spreadHint = " (a spread with other cases needs lead: undefined and answer: undefined)";
+
+function requireName(field: string, noun: string, name: unknown, valid: readonly string[]): void {
+  if (valid.includes(name as string)) return;
+  throw new RangeError(
+    `unknown ${noun} "${name}" in ${field}: ${suggestNearest(String(name), valid)}${noun === "case" ? spreadHint : ""}`,
+  );
+}
 
 const listCaseNames = (cases: Scenario["cases"]): readonly string[] =>
   cases.flatMap(({ name, system }) =>
@@ -181,11 +182,7 @@ export function validateAnswer({ answer, cases }: Pick<Scenario, "answer" | "cas
   for (const [key, parts] of Object.entries<unknown>(fields)) {
     if (!Array.isArray(parts) || parts.some((part) => !Array.isArray(part?.cases)))
       throw new RangeError(`invalid answer.${key}: expected a list of about(…) parts`);
-    for (const name of (parts as readonly AnswerPart[]).flatMap((part) => part.cases)) {
-      if (!valid.includes(name))
-        throw new RangeError(
-          `unknown case "${name}" in answer: ${suggestNearest(name, valid)}${spreadHint}`,
-        );
-    }
+    for (const name of (parts as readonly AnswerPart[]).flatMap((part) => part.cases))
+      requireName("answer", "case", name, valid);
   }
 }

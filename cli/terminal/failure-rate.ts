@@ -30,9 +30,6 @@ export function formatFailureRate(broken: number, { low, high }: FailureRateInte
 
 /** States the failure rate in a sentence. Up to three runs without a failure give no bound. */
 export const describeFailureRate = (broken: number, interval: FailureRateInterval): string =>
-  hasBound(broken, interval)
+  broken > 0 || interval.high < 1
     ? `with 95 % confidence, ${formatFailureRate(broken, interval)} of all seeds fail a check`
     : "these runs are too few to estimate how many seeds fail a check";
-
-export const hasBound = (broken: number, { high }: FailureRateInterval): boolean =>
-  broken > 0 || high < 1;

@@ -52,3 +52,12 @@ test("a plain name and its level keep a row each [slow]", async (t) => {
   const out = await type("compare f.yaml --seed 1 --systems dynamodb,dynamodb:strong");
   t.regex(out, /^ {2}dynamodb:strong \(2\) .*\n {2}dynamodb:strong {2}/m);
 });
+
+test("trace accepts the label of a row [slow]", async (t) => {
+  const { type, directory } = createTestCli(t);
+  const file = "systems: [dynamo, dynamodb]\nworkload: { rate: 10/s, reads: strong }\nduration: 1s";
+  writeFileSync(join(directory, "f.yaml"), file);
+  const { code, out, err } = await type(..."trace f.yaml --seed 1 --case dynamodb:strong".split(" "));
+  t.is(code, 0, err);
+  t.regex(out, /router/);
+});

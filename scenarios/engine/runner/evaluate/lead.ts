@@ -42,6 +42,12 @@ function labelSystem({ file, generate }: Scenario, { chosen, name, assembled }: 
   return column || label !== name ? label : undefined;
 }
 
+export const listCaseLabels = (scenario: Scenario, prepared: readonly PreparedCase[]) =>
+  prepared.flatMap((each): [name: string, label: string][] => {
+    const label = labelSystem(scenario, each);
+    return label === undefined ? [] : [[each.name, label]];
+  });
+
 /** A user's own system may label its metrics. The result carries those labels in its lead. */
 function addSystemLabels(
   lead: Lead | undefined,
@@ -52,10 +58,7 @@ function addSystemLabels(
   const labels = scenario.cases
     .flatMap(({ system }) => Object.entries(getSystemChecks(system).headline?.names ?? {}))
     .filter(([name]) => cases.some((each) => Object.hasOwn(each.measures, name)));
-  for (const each of prepared) {
-    const label = labelSystem(scenario, each);
-    if (label !== undefined) labels.push([each.name, label]);
-  }
+  labels.push(...listCaseLabels(scenario, prepared));
   if (labels.length === 0) return lead;
   return { ...lead, labels: { ...Object.fromEntries(labels), ...lead?.labels } };
 }

@@ -35,6 +35,8 @@ export interface Observed {
   readonly staleness?: Readonly<Record<string, Measure>> | undefined;
   readonly unsent?: UnsentRequests;
   readonly explainOutage?: OutageContext["explain"];
+  /** The result of `measureRequests`, if the caller already has it. */
+  readonly requests?: ReturnType<typeof measureRequests>;
 }
 
 type ClientFacts = Pick<
@@ -42,22 +44,33 @@ type ClientFacts = Pick<
   "requests" | "outage" | "minorityOutage" | "localOutage" | "endsInOutage" | "possibleOutage"
 >;
 
+/** Computes the requests that were served, and their latencies. Most limits need nothing else. */
+export function measureRequests({
+  history,
+  loadEnds,
+  faults = [],
+  unsent,
+}: Pick<Observed, "history" | "loadEnds" | "faults" | "unsent">) {
+  const operations = listWorkloadOperations(history.operations);
+  const tally = tallyWorkload(operations, faults, loadEnds);
+  const sent = tally.served.facts();
+  const [classes, served] = [measureRequestClasses(tally), tally.served.metrics()];
+  return { operations, tally, classes, served, facts: sent && { ...sent, ...unsent } };
+}
+
 /** Like `computeRunMetrics`, but also returns the facts that come from the same pass. */
 export function measureRun(observed: Observed): {
   metrics: Measures;
   facts: ClientFacts;
   outages: readonly ScopedOutage[];
 } {
-  const { history, loadEnds, faults = [], unsent = {} } = observed;
-  const operations = listWorkloadOperations(history.operations);
-  const tally = tallyWorkload(operations, faults, loadEnds);
+  const { history, loadEnds, unsent = {}, requests = measureRequests(observed) } = observed;
+  const { operations, tally } = requests;
   const { succeededPuts, transactions } = tally;
   const perSecond = (count: number): Measure => ({
     value: (count * 1_000_000) / loadEnds,
     unit: "1/s",
   });
-  const sent = tally.served.facts();
-  const requests = sent && { ...sent, ...unsent };
   const {
     metrics: outageMetrics,
     outages,
@@ -67,10 +80,10 @@ export function measureRun(observed: Observed): {
     ...outageMetrics,
     acknowledged: toCount(tally.acknowledgedWrites + transactions.itemsWritten),
     ...measureLostWrites(history),
-    ...measureRequestClasses(tally),
+    ...requests.classes,
     ...(observed.staleness ??
       computeStalenessMetrics(history.operations.filter(({ phase }) => phase !== "audit"))),
-    ...tally.served.metrics(),
+    ...requests.served,
     ...(unsent.notSent !== undefined && { requestsNotSent: toCount(unsent.notSent) }),
     ...measureMessages(observed, tally.succeeded),
     ...tally.rates.metrics(),
@@ -91,7 +104,7 @@ export function measureRun(observed: Observed): {
   };
   return {
     metrics: withReadLatencies(metrics),
-    facts: { ...(requests && { requests }), ...outageFacts },
+    facts: { ...(requests.facts && { requests: requests.facts }), ...outageFacts },
     outages,
   };
 }

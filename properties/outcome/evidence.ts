@@ -42,12 +42,23 @@ const addCounts = (one: Counts, other: Counts): Counts => ({
   writesReadBack: one.writesReadBack + other.writesReadBack,
 });
 
-export function seedEvidence(cases: readonly CaseResult[]): SeedEvidence {
+/** Returns the evidence without its caveats. */
+export function countEvidence(cases: readonly CaseResult[]): SeedEvidence {
   const all = cases.flatMap(({ evidence = [] }) => evidence);
   const decided = cases
     .flatMap(({ properties }) => properties)
     .filter(({ verdict }) => verdict !== "unknown");
   const skipped = new Map(all.flatMap((each) => each.skipped).map((each) => [each.name, each]));
+  const unchecked = listUncheckedByCase(cases);
+  return {
+    ...all.reduce(addCounts, noCounts),
+    checks: [...new Set(decided.map(({ name }) => name))],
+    skipped: [...skipped.values()],
+    ...(unchecked.length > 0 && { unchecked }),
+  };
+}
+
+export function seedEvidence(cases: readonly CaseResult[]): SeedEvidence {
   const caveats = cases.flatMap((each) => {
     const suffix = cases.length > 1 ? ` (${each.name})` : "";
     return listCaveats(each).map((caveat) => ({
@@ -56,14 +67,7 @@ export function seedEvidence(cases: readonly CaseResult[]): SeedEvidence {
       ...(caveat.label && { label: caveat.label + suffix }),
     }));
   });
-  const unchecked = listUncheckedByCase(cases);
-  return {
-    ...all.reduce(addCounts, noCounts),
-    checks: [...new Set(decided.map(({ name }) => name))],
-    skipped: [...skipped.values()],
-    ...(unchecked.length > 0 && { unchecked }),
-    ...(caveats.length > 0 && { caveats }),
-  };
+  return { ...countEvidence(cases), ...(caveats.length > 0 && { caveats }) };
 }
 
 function listCaveats(result: CaseResult): readonly CheckCaveat[] {

@@ -7,12 +7,13 @@ import { sortFeatures } from "../../properties/coverage/features.ts";
 import { rankIncidents } from "../../properties/outcome/incidents.ts";
 import type { Incident } from "../../properties/results/incident.ts";
 import type { Measures } from "../../properties/results/measure.ts";
-import type { CaseResult, RunRecording } from "../../properties/results/run-result.ts";
+import type { CaseResult, RunRecording, RunResult } from "../../properties/results/run-result.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
 import { runActivity } from "../../sim/kernel/activity.ts";
 import type { Observer } from "../../sim/kernel/observer.ts";
 import type { Scratch } from "../../sim/kernel/scratch.ts";
 import type { Trace } from "../../sim/kernel/trace/trace.ts";
+import { deferRecord, once } from "../../sim/parts/collections/deferred.ts";
 import { type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";
 import { listRunControls } from "./overrides/controls.ts";
 import { probePlacements } from "./placement.ts";
@@ -21,8 +22,9 @@ import { buildResult } from "./runner/combine-results.ts";
 import { chooseDeadline } from "./runner/evaluate/availability-metrics.ts";
 import { markChangedKeys } from "./runner/evaluate/case-changes.ts";
 import { describeCaseInputs } from "./runner/evaluate/case-inputs.ts";
-import { markIdenticalCases } from "./runner/evaluate/identical-cases.ts";
-import { answerRun } from "./runner/evaluate/run-answer.ts";
+import { hasEqualFingerprints, markIdenticalCases } from "./runner/evaluate/identical-cases.ts";
+import { chooseLead } from "./runner/evaluate/lead.ts";
+import { answerRun, deferAnswer } from "./runner/evaluate/run-answer.ts";
 import { evaluateCapacity } from "./runner/evaluate/run-capacity.ts";
 import { addCapacity } from "./runner/evaluate/run-limits.ts";
 import { describeRunSetup } from "./runner/evaluate/run-setup.ts";
@@ -72,6 +74,11 @@ export interface RunOptions {
   readonly hashStates?: boolean;
   /** Leaves metrics and facts out of an unrecorded run, unless one of its checks reads a metric. */
   readonly skipsMetrics?: boolean;
+  /**
+   * Computes the metrics, facts and sentences of an unrecorded run when they are first read. Until
+   * then, the result keeps the history in memory.
+   */
+  readonly defersMetrics?: boolean;
 }
 
 /** A comparison adds these, and the library does not offer them. */
@@ -98,6 +105,7 @@ const optionKeys: OptionKeys<InternalRunOptions> = {
   hashStates: true,
   probeLimit: false,
   skipsMetrics: false,
+  defersMetrics: false,
   onMeasured: false,
   deadline: false,
   // The command line adds these for the capacity answer.
@@ -145,7 +153,8 @@ export function performPlan<Run extends CaseRun, Result>(plan: CasePlan<Run, Res
   const earlierMetrics = new Map<string, Measures>();
   const runs = plan.cases.map(({ chosen }, index) => {
     const run = finishCase(plan.start(index), earlierMetrics);
-    earlierMetrics.set(chosen.name ?? "", run.recording.result.measures);
+    const getMeasures = () => run.recording.result.measures;
+    earlierMetrics.set(chosen.name ?? "", deferRecord({}, getMeasures));
     return run;
   });
   return plan.combine(runs);
@@ -183,6 +192,7 @@ export function planRun(
     options.skipsMetrics === true &&
     !options.record &&
     !cases.some(({ chosen, assembled }) => checksMetrics(chosen, assembled));
+  const { defersMetrics } = options;
   function hashResolved(runs: readonly CaseRun[]): string {
     if (runs.every(({ schedule }) => schedule === undefined)) return configHash;
     const resolved = cases.map(({ assembled, ...each }, index) => ({
@@ -235,6 +245,7 @@ export function planRun(
         hashStates: options.hashStates ?? options.record,
         maxEvents: options.maxEvents,
         skipsMetrics,
+        defersMetrics,
         scratch: options.scratch,
         onlyOnce: true,
         progressName: cases.length > 1 ? `${name} (${index + 1} of ${cases.length})` : name,
@@ -253,16 +264,28 @@ export function planRun(
         capacity: evaluateCapacity(scenario, cases[at]!, result, options, probeLimit),
       }));
       const answers = details.map(({ capacity }) => capacity);
-      const result = buildResult(scenario, input, hashResolved(runs), cases, runs);
-      if (!skipsMetrics) markIdenticalCases(scenario, result, details, input.changes);
+      const result = buildResult(scenario, input, hashResolved(runs), runs);
+      const getLead = once(() => {
+        const lead = chooseLead(scenario, cases, result.cases);
+        return lead && { lead };
+      });
+      if (!skipsMetrics && hasEqualFingerprints(result))
+        markIdenticalCases(scenario, { ...result, ...getLead() }, details, input.changes);
       markChangedKeys(scenario, cases, measured);
-      const setup = !skipsMetrics && describeRunSetup(cases, result, input);
       const controls = listRunControls(scenario.file?.controls, configured);
-      const added = { ...(setup && { setup }), ...(controls[0] && { controls }) };
       const source = [result.source, ...probePlacements(scenario, probeLimit)].join("; ");
-      const checked = addCapacity({ ...result, source, ...added }, answers, options);
+      const checked = addCapacity(
+        { ...result, source, ...(controls[0] && { controls }) },
+        answers,
+        options,
+      );
+      function describe(): RunResult {
+        const run = { ...checked, ...getLead() };
+        if (skipsMetrics) return run;
+        return answerRun(scenario, { ...run, setup: describeRunSetup(cases, run, input) }, input);
+      }
       const recording = {
-        result: skipsMetrics ? checked : answerRun(scenario, checked, input),
+        result: defersMetrics ? deferAnswer(checked, describe) : describe(),
         cases: runs.map((run) => run.recording),
       };
       return {

@@ -82,7 +82,10 @@ export function seedVerdict({ cases }: Pick<RunResult, "cases">): Verdict {
   return worstVerdict(promised.map(({ verdict }) => verdict));
 }
 
-export function seedOutcome({ scenario, cases }: RunResult): SeedOutcome {
+export const seedOutcome = (result: RunResult): SeedOutcome =>
+  toSeedOutcome(result, seedEvidence(result.cases));
+
+export function toSeedOutcome({ scenario, cases }: RunResult, evidence: SeedEvidence): SeedOutcome {
   const listChecks = (predicate: (result: PropertyResult) => boolean): CaseCheck[] =>
     cases.flatMap(({ name, properties }) =>
       properties.filter(predicate).map((result) => ({
@@ -97,7 +100,7 @@ export function seedOutcome({ scenario, cases }: RunResult): SeedOutcome {
     unknown: listChecks(({ expected, verdict }) => expected === "holds" && verdict === "unknown"),
     shown: listChecks(({ expected, verdict }) => expected === "broken" && verdict === "broken"),
     idle: listChecks(({ expected, verdict }) => expected === "broken" && verdict !== "broken"),
-    evidence: seedEvidence(cases),
+    evidence,
   };
 }
 

@@ -1,14 +1,16 @@
 /** Reduces a draw to plain data, which any thread can compute, and words the verdict over the draws. */
 
+import { countEvidence } from "../../properties/outcome/evidence.ts";
 import type { CaseResult, PropertyResult } from "../../properties/results/run-result.ts";
 import { countOf } from "../../sim/parts/text/number-text.ts";
 import {
   checkFaultEffects,
+  getFaultEffects,
   isFaultGuard,
   replaceChecks,
   skipFaultGuards,
 } from "../engine/runner/evaluate/fault-effects.ts";
-import { type SearchVerdict, type SeedOutcome, seedOutcome } from "../engine/search-verdict.ts";
+import { type SearchVerdict, type SeedOutcome, toSeedOutcome } from "../engine/search-verdict.ts";
 import { createRunRecord, type RunRecord } from "../engine/testing/run-record.ts";
 import { UnusedInput } from "../engine/testing/unused-input.ts";
 import { asObject } from "../inputs/parsing.ts";
@@ -96,7 +98,7 @@ function describeUnknown({
 function toDrawOutcome(sample: PassedSample): SeedOutcome<UnknownDraw> {
   const { cases } = sample.result;
   const guards = cases.flatMap(({ properties }) => properties.filter(isFaultGuard));
-  const effects = cases.flatMap(({ facts }) => facts.faultEffects ?? []);
+  const effects = cases.flatMap(getFaultEffects);
   const faults = effects.map((effect) => {
     // A run has a guard only if it required the effects.
     const reason = guards[0] && checkFaultEffects([effect], effects)?.reason;
@@ -111,7 +113,8 @@ function toDrawOutcome(sample: PassedSample): SeedOutcome<UnknownDraw> {
     if (reason) unusedPositions.set(index, reason).set(index - faults.length, reason);
   const hasFaults = random || faults.length > 0 || cases.some((each) => each.faults.length > 0);
   return {
-    ...seedOutcome(sample.result),
+    // The caveats need the facts, and only a page shows them.
+    ...toSeedOutcome(sample.result, countEvidence(cases)),
     verdict: sample.kind === "holds" ? "holds" : "unknown",
     draw: {
       system: cases.map(({ name }) => name).join("; "),

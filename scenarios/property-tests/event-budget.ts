@@ -5,7 +5,7 @@ import type { MessageRecord, Observer } from "../../sim/kernel/observer.ts";
 import { countOf } from "../../sim/parts/text/number-text.ts";
 import { staysWithinEventBudget } from "../engine/runner/evaluate/early-stop.ts";
 import { mapScenario, type Scenario } from "../engine/scenario.ts";
-import { simulateQuietly } from "../engine/testing/simulate.ts";
+import { simulateDraw } from "../engine/testing/simulate.ts";
 
 interface BudgetOverrun {
   readonly budget: number;
@@ -31,7 +31,7 @@ export function runWithinBudget(
     drawBudget: maxEvents ?? each.eventBudget ?? "estimated",
   }));
   const cases: { readonly budget: number; readonly messages: MessageCounter }[] = [];
-  const result = simulateQuietly(scenario, { seed }, ({ drawBudget }) => {
+  const result = simulateDraw(scenario, seed, ({ drawBudget }) => {
     const messages = new MessageCounter();
     cases.push({ budget: drawBudget!, messages });
     return [messages];

@@ -2,7 +2,7 @@
 
 import { findMetricRecord, selectMetrics } from "../../properties/metrics/metric-labels.ts";
 import { findEarlyStop } from "../../properties/outcome/case-outcome.ts";
-import { hasOnlyFailedWrites, seedEvidence } from "../../properties/outcome/evidence.ts";
+import { countEvidence, hasOnlyFailedWrites } from "../../properties/outcome/evidence.ts";
 import type { Measure } from "../../properties/results/measure.ts";
 import type { CaseResult, PropertyResult, RunResult } from "../../properties/results/run-result.ts";
 import { isFaultGuard } from "../engine/runner/evaluate/fault-effects.ts";
@@ -37,7 +37,7 @@ function classify(row: PropertyResult, result: CaseResult, { expect }: Case): Un
   const { states, isMaximum } = findMetricRecord(metric) ?? {};
   const isOpen =
     (measure?.upper === null && (row.checked > 0 || measure.value > 0)) ||
-    (states === "outage" && isMaximum && hasOnlyFailedWrites(seedEvidence([result])));
+    (states === "outage" && isMaximum && hasOnlyFailedWrites(countEvidence([result])));
   // More requests would dilute a share or a percentile, but cannot lower a maximum.
   if (isOpen && isMaximum) return "unfinished";
   return row.checked > 0 || isLatencyOfFailedRequests(result, metric) ? "undecided" : "empty";

@@ -11,7 +11,11 @@ import { monitorInvariants } from "../../../properties/recorders/invariant-monit
 import { InvariantViolation } from "../../../sim/kernel/assert.ts";
 import { createSimulation, type Simulation } from "../../../sim/kernel/simulation.ts";
 import { at, type Duration, type SimTime, seconds } from "../../../sim/kernel/time.ts";
-import { collectSystemMetrics, measureCase } from "../runner/evaluate/run-metrics.ts";
+import {
+  collectSystemMetrics,
+  measureCase,
+  observeRequests,
+} from "../runner/evaluate/run-metrics.ts";
 import { selectInvariants } from "../runner/evaluate/select-checks.ts";
 import { type PreparedCase, prepare } from "../runner/prepare/prepare.ts";
 import { toSimulationOptions } from "../runner/prepare/simulation-options.ts";
@@ -140,7 +144,8 @@ function evaluateCheck(
       return runCheck(property, simulation.world, simulation.marks);
     case "figure": {
       const systemMetrics = collectSystemMetrics(simulation, history, recorders)();
-      const { measures } = measureCase(simulation, assembled, history, systemMetrics);
+      const observed = observeRequests(simulation, assembled, history.history());
+      const { measures } = measureCase(simulation, assembled, observed, systemMetrics);
       return runMetricCheck(property, measures, new Map());
     }
     default:

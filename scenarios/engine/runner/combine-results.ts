@@ -5,9 +5,8 @@ import { worstVerdict } from "../../../properties/results/verdict.ts";
 import { combineFingerprints } from "../../../sim/kernel/trace/fingerprint.ts";
 import type { Scenario } from "../scenario.ts";
 import { guardFaultEffects } from "./evaluate/fault-effects.ts";
-import { chooseLead } from "./evaluate/lead.ts";
 import { guardOmittedSystems } from "./evaluate/omitted-systems.ts";
-import type { PreparedCase, PrepareOptions } from "./prepare/prepare.ts";
+import type { PrepareOptions } from "./prepare/prepare.ts";
 import type { CaseRun } from "./run-case.ts";
 import { tool, version } from "./version.ts";
 
@@ -15,13 +14,11 @@ export function buildResult(
   scenario: Scenario,
   { seed, changes }: PrepareOptions,
   configHash: string,
-  prepared: readonly PreparedCase[],
   runs: readonly CaseRun[],
 ): RunRecording["result"] {
   const results = runs.map(({ recording }) => recording.result);
   if (scenario.file?.requireFaultEffects !== false) guardFaultEffects(results);
   guardOmittedSystems(scenario, results[0]!);
-  const lead = chooseLead(scenario, prepared, results);
   const verdict = worstVerdict(results.map((result) => result.verdict));
   return {
     tool,
@@ -40,7 +37,6 @@ export function buildResult(
     replay: formatReplayCommand(scenario.name, seed, changes),
     ...describeOverrides(changes),
     ...listClaimMetrics(scenario),
-    ...(lead && { lead }),
     cases: results,
   };
 }

@@ -1,7 +1,6 @@
 /** A whole run of one prepared case: it is simulated, evaluated and, for a report, recorded. */
 
 import type { Finding } from "../../../properties/contracts/property.ts";
-import { assessDurability } from "../../../properties/history-analysis/durability.ts";
 import type { Incident, StaleRequest } from "../../../properties/results/incident.ts";
 import type { Measures } from "../../../properties/results/measure.ts";
 import type { CaseRecording, CaseResult } from "../../../properties/results/run-result.ts";
@@ -12,13 +11,16 @@ import type { Observer, World } from "../../../sim/kernel/observer.ts";
 import type { Scratch } from "../../../sim/kernel/scratch.ts";
 import { createSimulation } from "../../../sim/kernel/simulation.ts";
 import type { Trace } from "../../../sim/kernel/trace/trace.ts";
+import { deferFields } from "../../../sim/parts/collections/deferred.ts";
 import { checkRunSize, estimateRunSize } from "../run-size.ts";
 import type { Case } from "../scenario.ts";
+import { defaultDeadline } from "./evaluate/availability-metrics.ts";
+import { deferMetrics, type MeasuredHistory } from "./evaluate/case-metrics.ts";
 import {
-  buildCaseResult,
+  buildCheckedResult,
   buildResultWithoutMetrics,
+  collectFacts,
   inspectFinalState,
-  measureHistory,
 } from "./evaluate/case-result.ts";
 import { evaluateCase } from "./evaluate/case-verdict.ts";
 import {
@@ -27,6 +29,7 @@ import {
   examineTransactions,
   summarizeConsistency,
 } from "./evaluate/consistency-facts.ts";
+import { getFaultEffects } from "./evaluate/fault-effects.ts";
 import { listDisplayNames } from "./evaluate/place-names.ts";
 import type { ExplainNoGuarantee } from "./evaluate/standing.ts";
 import { type Assembled, releaseInitialState } from "./prepare/assemble.ts";
@@ -49,6 +52,7 @@ export interface CaseOptions {
   /** The ID of the incident to animate. Defaults to the headline's. */
   readonly incident?: string | undefined;
   readonly skipsMetrics?: boolean;
+  readonly defersMetrics?: boolean | undefined;
   readonly hashStates?: boolean;
   readonly maxEvents: number | undefined;
   /** Temporary storage for a trace that is too large for memory. */
@@ -71,8 +75,7 @@ export interface CaseOptions {
   readonly progressName?: string;
 }
 
-export interface CaseDetails
-  extends Pick<ReturnType<typeof measureHistory>, "availability" | "sides"> {
+export interface CaseDetails extends Pick<MeasuredHistory, "availability" | "sides"> {
   readonly history: History;
   readonly stale: readonly StaleRequest[];
   readonly expect: Case["expect"];
@@ -164,7 +167,7 @@ export function* startCase(
   begin("computing metrics");
   const run = { scenarioCase, assembled, simulation, observers, stopped, workloadTraffic };
   const inspection = inspectFinalState(run, watch, options.skipsMetrics);
-  const { expect, checkInputs, metricScope } = inspection;
+  const { expect, checkInputs } = inspection;
   const length = Math.min(assembled.phases.loadEnds, simulation.now);
   const usage = meter?.usage({ history: history.history(), world, length, stored: preloadedItems });
   const fingerprint = observers.hashes.finish(simulation, options.hashStates === true);
@@ -206,10 +209,10 @@ export function* startCase(
     return toCaseRun(createMinimalRecording(result, assembled));
   }
 
-  const measured = measureHistory(run, inspection, options.deadline);
-  const { measures, clientFacts, sides, staleness, availability } = measured;
-  const { acknowledged, readBack } = assessDurability(checkInputs.history);
-  const facts = { uncheckedWrites: acknowledged - readBack, metricScope, ...clientFacts };
+  const { defersMetrics, deadline = defaultDeadline } = options;
+  const { history: finalHistory, explainNoGuarantee } = checkInputs;
+  const metrics = deferMetrics(run, inspection, deadline);
+  const [measures, facts] = defersMetrics ? metrics.viewInputs() : metrics.computeInputs();
   const others = (yield { measures })!;
 
   begin("checking the history");
@@ -217,39 +220,60 @@ export function* startCase(
     { ...scenarioCase, expect },
     { ...evidence, measures, facts, others },
   );
-  const { explainNoGuarantee } = checkInputs;
-  const isExaminable = !stopped && !cutShort && canCheckWhole(checkInputs.history);
-  // A rerun for causes needs only the incidents.
-  const linearizability =
-    isExaminable && !options.listsEveryLag
-      ? checkWholeHistory(assembled.system, checkInputs.history, verdict.properties)
-      : undefined;
-  options.onMeasured?.({
-    history: checkInputs.history,
-    stale: staleness.reads.stale,
-    expect,
-    availability,
-    sides,
-    linearizability,
-    explainNoGuarantee,
-  });
-  const consistency = summarizeConsistency(linearizability, explainNoGuarantee);
+  const isExaminable = !stopped && !cutShort && canCheckWhole(finalHistory);
   const further = isExaminable
-    ? examineTransactions(checkInputs.history, verdict.properties, explainNoGuarantee)
+    ? examineTransactions(finalHistory, verdict.properties, explainNoGuarantee)
     : [];
   const skipped = inspection.skipped.filter((each) => each.name !== further[0]?.name);
-  const { result, listRequests } = buildCaseResult(
+  const result = buildCheckedResult(
     run,
     { ...inspection, skipped },
-    { ...measured, clientFacts: { ...clientFacts, ...consistency } },
     { ...verdict, properties: [...verdict.properties, ...further] },
     identity,
-    options.listsEveryLag,
+    deadline,
   );
+  // The guards of the whole run change the result in place.
+  const checked = { ...result };
+  const describe = () => {
+    const measured = metrics.measure();
+    const { clientFacts, staleness, availability, sides } = measured;
+    // A rerun for causes needs only the incidents.
+    const linearizability =
+      isExaminable && !options.listsEveryLag
+        ? checkWholeHistory(assembled.system, finalHistory, verdict.properties)
+        : undefined;
+    options.onMeasured?.({
+      history: finalHistory,
+      stale: staleness.reads.stale,
+      expect,
+      availability,
+      sides,
+      linearizability,
+      explainNoGuarantee,
+    });
+    const consistency = summarizeConsistency(linearizability, explainNoGuarantee);
+    return collectFacts(
+      run,
+      inspection,
+      { ...measured, clientFacts: { ...clientFacts, ...consistency } },
+      { ...checked, measures: result.measures },
+      getFaultEffects(result),
+      options.listsEveryLag,
+    );
+  };
+  metrics.addTo(result, defersMetrics);
+  if (defersMetrics) {
+    deferFields(result, ["facts", "staleness"], () => describe().fields);
+    return toCaseRun(createMinimalRecording(result, assembled));
+  }
+
+  const { fields, listRequests } = describe();
+  Object.assign(result, fields);
   if (options.testCauses && result.facts.incidents)
-    result.facts = { ...result.facts, incidents: options.testCauses(result) };
+    Object.assign(result, { facts: { ...result.facts, incidents: options.testCauses(result) } });
   if (report) begin("recording");
-  const finished = { result, history: checkInputs.history, simulation, ending, sides };
+  const { sides, staleness } = metrics.measure();
+  const finished = { result, history: finalHistory, simulation, ending, sides };
   return toCaseRun(
     report?.finish({
       ...finished,

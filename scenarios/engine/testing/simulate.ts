@@ -1,4 +1,8 @@
-import type { RunRecording, SimulationResult } from "../../../properties/results/run-result.ts";
+import type {
+  RunRecording,
+  RunResult,
+  SimulationResult,
+} from "../../../properties/results/run-result.ts";
 import { type OptionKeys, validateOptions } from "../../../sim/parts/settings/options.ts";
 import { applySetupRule } from "../overrides/setup-rule.ts";
 import { underRandomFaults } from "../overrides/under-random-faults.ts";
@@ -50,13 +54,16 @@ export function simulate(scenario: Scenario, options: SimulateOptions = {}): Sim
 }
 
 /** For a caller that has accepted the scenario, and warns about its runs itself. */
-export function simulateQuietly(
+export const simulateQuietly = (scenario: Scenario, options: SimulateOptions): SimulationResult =>
+  withShortStack(() => run(scenario, options, () => []).result as SimulationResult);
+
+/** Runs a draw of a property test, which reads no metric of most of its runs. */
+export const simulateDraw = (
   scenario: Scenario,
-  options: SimulateOptions,
-  observe: Parameters<typeof runWithObservers>[2] = () => [],
-): SimulationResult {
-  return withShortStack(() => run(scenario, options, observe).result as SimulationResult);
-}
+  seed: number,
+  observe: Parameters<typeof runWithObservers>[2],
+): RunResult =>
+  withShortStack(() => run(scenario, { seed }, observe, { defersMetrics: true }).result);
 
 /** Repeats a run of `simulateQuietly` for its report, which names `replay` as the way to repeat it. */
 export function recordRun(scenario: Scenario, options: SimulateOptions, replay: string) {
@@ -73,7 +80,7 @@ function run(
   scenario: Scenario,
   options: SimulateOptions,
   observe: Parameters<typeof runWithObservers>[2],
-  recorded?: Partial<RunOptions>,
+  internal?: Partial<RunOptions>,
 ): RunRecording {
   validateOptions("simulate", options, { seed: true, ...simulationKeys });
   const { seed = scenario.file?.seed ?? 1, check = false, maxEvents } = options;
@@ -87,7 +94,7 @@ function run(
       mode: check ? "check" : "fast",
       record: false,
       ...(maxEvents === undefined ? {} : { maxEvents }),
-      ...recorded,
+      ...internal,
     },
     observe,
   ).recording;

@@ -23,7 +23,7 @@ import { toFaultBands } from "./fault-bands.ts";
 import { listPartitions } from "./network-sides.ts";
 import { listNetworkSides } from "./outage-scopes.ts";
 
-const defaultDeadline: number = clientSettings.timeout.default;
+export const defaultDeadline: number = clientSettings.timeout.default;
 
 /** Drivers' timeouts differ, so only a timeout for all of a user's systems changes the deadline. */
 export const chooseDeadline = (
@@ -41,7 +41,7 @@ export function measureAvailability(
   history: History,
   assembled: Assembled,
   { recorders, leaders }: CaseObservers,
-  deadline = defaultDeadline,
+  deadline: number,
 ) {
   const attempts = listWorkloadOperations(history.operations);
   const partitions = listClientPartitions(assembled, recorders);

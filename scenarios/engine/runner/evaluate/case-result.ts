@@ -1,4 +1,4 @@
-/** Builds a case's result in three steps: inspect the final state, measure, and combine. */
+/** Builds a case's result in steps: inspect the final state, measure, check, and add the facts. */
 
 import { setAdditionsSurvive } from "../../../../properties/checks/histories/set-additions-survive.ts";
 import { listQueriedIndexes } from "../../../../properties/contracts/index-definition.ts";
@@ -6,7 +6,6 @@ import { getSystemChecks } from "../../../../properties/contracts/system-checks.
 import { findIncidents } from "../../../../properties/facts/incidents.ts";
 import { summarizeWrites } from "../../../../properties/facts/losses.ts";
 import { findBusiestResource } from "../../../../properties/facts/machine-load.ts";
-import { measureSides, summarizeSides } from "../../../../properties/facts/sides.ts";
 import { countSmallSamples } from "../../../../properties/facts/small-samples.ts";
 import { summarizeStaleness } from "../../../../properties/facts/staleness.ts";
 import { summarizeZoneLatencies } from "../../../../properties/facts/zone-latencies.ts";
@@ -16,8 +15,6 @@ import { findCartAdditions } from "../../../../properties/history-analysis/cart-
 import { assessDurability } from "../../../../properties/history-analysis/durability.ts";
 import { countOverwrites } from "../../../../properties/history-analysis/overwrite-causes.ts";
 import { fillInDeadline } from "../../../../properties/metrics/metric-labels.ts";
-import { toMetrics, withNamedZeros } from "../../../../properties/metrics/metric-values.ts";
-import { computeStaleness } from "../../../../properties/metrics/staleness/curves.ts";
 import type { CaseFacts } from "../../../../properties/results/case-facts.ts";
 import type { CaseResult, RunEvidence } from "../../../../properties/results/run-result.ts";
 import type { SkippedCheck } from "../../../../properties/results/verdict.ts";
@@ -25,6 +22,7 @@ import { type History, isWrite } from "../../../../sim/client/history.ts";
 import type { InvariantViolation } from "../../../../sim/kernel/assert.ts";
 import type { Traffic } from "../../../../sim/kernel/observer.ts";
 import type { Simulation } from "../../../../sim/kernel/simulation.ts";
+import { once } from "../../../../sim/parts/collections/deferred.ts";
 import type { Case } from "../../scenario.ts";
 import type { Assembled } from "../prepare/assemble.ts";
 import { describeClientSettings } from "../prepare/client-settings.ts";
@@ -32,14 +30,14 @@ import { listNetworkWarnings } from "../prepare/network-spec.ts";
 import type { CaseObservers } from "../simulate/case-observers.ts";
 import type { GuaranteeWatch } from "../simulate/guarantee-watch.ts";
 import { findAssumedValues } from "./assumed-values.ts";
-import { measureAvailability } from "./availability-metrics.ts";
+import type { MeasuredHistory } from "./case-metrics.ts";
 import { type CaseVerdict, runFinalChecks } from "./case-verdict.ts";
-import { listFaultEffects, listFaultWarnings } from "./fault-effects.ts";
-import { createOutageScopes, listNetworkSides } from "./outage-scopes.ts";
+import { listFaultEffects, listFaultWarnings, setFaultEffects } from "./fault-effects.ts";
+import { createOutageScopes } from "./outage-scopes.ts";
 import { listOverdueFindings } from "./overdue-findings.ts";
 import { listPacketLossWarnings } from "./packet-loss-warning.ts";
 import { countMissedEntries } from "./required-expectations.ts";
-import { collectSystemMetrics, measureCase, measureFinalCopies } from "./run-metrics.ts";
+import { collectSystemMetrics, measureFinalCopies } from "./run-metrics.ts";
 import { listSdkVersions } from "./sdk-versions.ts";
 import { selectChecks } from "./select-checks.ts";
 import { collectAffected, collectSystemFacts, findTimeline } from "./system-facts.ts";
@@ -94,7 +92,7 @@ export function inspectFinalState(
   const finalFindings =
     isComplete && runFinalChecks({ expect: [...expect, ...guarantees] }, run, watch.findings);
   const measuring = skipsMetrics ? [] : recorders;
-  const getSystemMetrics = collectSystemMetrics(simulation, history, measuring);
+  const getSystemMetrics = once(collectSystemMetrics(simulation, history, measuring));
   const copyMetrics =
     isComplete && !skipsMetrics ? measureFinalCopies(checks.copies?.(world, true)) : {};
   const systemFacts = collectSystemFacts(measuring, run, faults?.bands() ?? []);
@@ -136,83 +134,66 @@ export function inspectFinalState(
 
 type CaseIdentity = Pick<CaseResult, "name" | "label" | "mergedCases" | "fingerprint">;
 
-type Inspection = ReturnType<typeof inspectFinalState>;
+export type Inspection = ReturnType<typeof inspectFinalState>;
 
-/** Computes the metrics. It reads only the history and the recorders. */
-export function measureHistory(
-  { assembled, simulation, observers, workloadTraffic }: SimulatedCase,
-  { checkInputs: { history }, indexes, getSystemMetrics, copyMetrics }: Inspection,
-  deadline?: number,
-) {
-  const staleness = computeStaleness(history, indexes);
-  const sides = listNetworkSides(assembled, observers.recorders);
-  const sideFacts = summarizeSides(
-    history,
-    sides,
-    Math.min(assembled.phases.loadEnds, simulation.now),
-  );
-  const availability = measureAvailability(history, assembled, observers, deadline);
-  const { measures, facts, outages } = measureCase(
-    simulation,
-    assembled,
-    observers.history,
-    [measureSides(sideFacts), availability.metrics, copyMetrics, ...getSystemMetrics()],
-    staleness.metrics,
-    observers.leaders,
-    observers.unsent.count(history),
-    observers.unsent.countByTenant(history),
-    workloadTraffic,
-  );
-  return { measures, clientFacts: facts, outages, staleness, sides, sideFacts, availability };
-}
-
-export function buildCaseResult(
+/** Builds the parts of a result that need no metric. Its `measures` and `facts` are incomplete. */
+export function buildCheckedResult(
   run: SimulatedCase,
-  {
-    checkInputs: { history },
-    skipped,
-    staleCause,
-    weakReadCause,
-    readWarnings,
-    systemFacts,
-    metricScope,
-  }: Inspection,
-  {
-    measures,
-    clientFacts,
-    outages,
-    staleness,
-    sideFacts,
-    availability,
-  }: ReturnType<typeof measureHistory>,
+  inspection: Inspection,
   caseVerdict: CaseVerdict,
-  { fingerprint, ...names }: CaseIdentity,
-  listsEveryLag = false,
-) {
-  const { scenarioCase, assembled, simulation, observers, stopped } = run;
-  const { system, clientSettings, schedule, network } = assembled;
-  const { faultWarnings = [], namedMetrics = [] } = assembled;
-  const { verdict } = caseVerdict;
+  identity: CaseIdentity,
+  deadline: number,
+): CaseResult {
+  const { assembled, simulation, observers } = run;
+  const { system, clientSettings, schedule, network, faultWarnings = [] } = assembled;
+  const fillIn = (text: string) => fillInDeadline(text, [{ deadline }]);
   const properties = caseVerdict.properties.map((each) =>
     each.kind === "figure" && each.label !== undefined
       ? {
           ...each,
-          label: fillInDeadline(each.label, [availability]),
-          statement: fillInDeadline(each.statement, [availability]),
-          ...(each.limit && {
-            limit: { ...each.limit, subject: fillInDeadline(each.limit.subject, [availability]) },
-          }),
+          label: fillIn(each.label),
+          statement: fillIn(each.statement),
+          ...(each.limit && { limit: { ...each.limit, subject: fillIn(each.limit.subject) } }),
         }
       : each,
   );
+  const faultEffects = listFaultEffects(assembled, simulation);
+  const warnings = [
+    ...(system.warnings ?? []),
+    ...(assembled.deployment.warnings ?? []),
+    ...faultWarnings,
+    ...listNetworkWarnings(network, schedule),
+    ...listPacketLossWarnings(assembled),
+    ...listFaultWarnings(assembled, faultEffects),
+    ...inspection.readWarnings,
+  ];
+  const result = {
+    ...buildResultWithoutMetrics(run, inspection, caseVerdict, identity),
+    deadline,
+    properties,
+    faults: observers.faults?.bands() ?? [],
+    settings: [...system.settings, ...describeClientSettings(system, clientSettings)],
+    ...(warnings.length > 0 && { warnings }),
+  };
+  setFaultEffects(result, faultEffects);
+  return result;
+}
+
+/** @param checked the result with its metrics, before any guard of the whole run changed it */
+export function collectFacts(
+  { scenarioCase, assembled, observers, stopped }: SimulatedCase,
+  { checkInputs: { history }, staleCause, weakReadCause, systemFacts }: Inspection,
+  { measures, clientFacts, outages, staleness, sideFacts, availability }: MeasuredHistory,
+  checked: CaseResult,
+  faultEffects: NonNullable<CaseFacts["faultEffects"]>,
+  listsEveryLag = false,
+) {
   const curves = [
     ...staleness.curves,
     ...observers.recorders.flatMap((each) => each.curves?.() ?? []),
   ];
-  const evidence = collectEvidence(run, history, skipped, caseVerdict);
   const staleReads = summarizeStaleness(staleness.reads, staleCause, history.scopes?.rolledBack);
   const missedFaults = countMissedEntries(scenarioCase, assembled);
-  const faultEffects = listFaultEffects(assembled, simulation);
   const ineffectiveFaults = faultEffects.filter(({ affected }) => affected === 0).length;
   const overwrites = measures.lostUpdates && countOverwrites(history, staleness.reads.stale);
   const { lost } = assessDurability(history);
@@ -229,7 +210,7 @@ export function buildCaseResult(
     ),
     ...(tenants.length > 0 && { tenants }),
     ...(sideFacts.length > 0 && { sides: sideFacts }),
-    writes: summarizeWrites({ lost, measures, evidence, properties, weakReadCause, overwrites }),
+    writes: summarizeWrites({ ...checked, measures, lost, weakReadCause, overwrites }),
     ...(staleReads && { staleness: staleReads }),
     ...(staleness.queries.length > 0 && { queries: staleness.queries }),
     ...(missedFaults > 0 && { missedFaults }),
@@ -242,38 +223,7 @@ export function buildCaseResult(
     ...listSdkVersions(assembled.clientGroups),
     ...(!stopped && measureThroughput(clientFacts, assembled)),
   };
-  const warnings = [
-    ...(system.warnings ?? []),
-    ...(assembled.deployment.warnings ?? []),
-    ...faultWarnings,
-    ...listNetworkWarnings(network, schedule),
-    ...listPacketLossWarnings(assembled),
-    ...listFaultWarnings(assembled, faultEffects),
-    ...readWarnings,
-  ];
-  const result = {
-    ...names,
-    system: system.name,
-    verdict,
-    // `answerRun` writes it, because the other cases and the capacity model add findings.
-    sentence: "",
-    fingerprint,
-    events: simulation.events,
-    virtualTime: simulation.now,
-    deadline: availability.deadline,
-    properties,
-    measures: stopped ? measures : withNamedZeros(measures, namedMetrics, metricScope),
-    faults: observers.faults?.bands() ?? [],
-    settings: [...system.settings, ...describeClientSettings(system, clientSettings)],
-    evidence,
-    facts,
-    ...(curves.length > 0 && { staleness: curves }),
-    ...(warnings.length > 0 && { warnings }),
-  } satisfies CaseResult;
-  // A stopped run counts its pending requests as timeouts, and has no final reads.
-  Object.defineProperty(result, "metrics", {
-    value: stopped ? {} : toMetrics(result.measures, metricScope),
-  });
+  const fields = { facts, ...(curves.length > 0 && { staleness: curves }) };
   const { recorders } = observers;
   // After a counter was reset, equal values no longer identify its lost updates.
   const updates = overwrites?.writes.length === measures.lostUpdates?.value && overwrites?.writes;
@@ -288,14 +238,14 @@ export function buildCaseResult(
         },
       })),
     history,
-    result,
+    result: { ...checked, ...fields },
     outages,
     listsEveryLag,
     stale: [...staleness.reads.stale, ...staleness.staleQueries],
     findTimeline: (lag) => findTimeline(recorders, lag),
   });
-  if (incidents.length > 0) result.facts = { ...facts, incidents };
-  return { result, listRequests };
+  if (incidents.length > 0) fields.facts = { ...facts, incidents };
+  return { fields, listRequests };
 }
 
 function measureThroughput({ requests }: Partial<CaseFacts>, { clientGroups, phases }: Assembled) {
@@ -324,6 +274,7 @@ export function buildResultWithoutMetrics(
     ...identity,
     system: run.assembled.system.name,
     verdict,
+    // `answerRun` writes it, because the other cases and the capacity model add findings.
     sentence: "",
     events,
     virtualTime: now,

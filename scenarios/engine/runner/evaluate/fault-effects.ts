@@ -24,6 +24,16 @@ import { summarizeCase } from "./result-summary.ts";
 
 type FaultEffects = NonNullable<CaseFacts["faultEffects"]>;
 
+/** The guard needs these before the other facts, which a property test may never compute. */
+const effectsByResult = new WeakMap<CaseResult, FaultEffects>();
+
+export const setFaultEffects = (result: CaseResult, effects: FaultEffects): void =>
+  void effectsByResult.set(result, effects);
+
+/** A result from another thread has all of its facts. */
+export const getFaultEffects = (result: CaseResult): FaultEffects =>
+  effectsByResult.get(result) ?? result.facts.faultEffects ?? [];
+
 /** Lists what each planned fault affected, unless the run ended before the fault did. */
 export function listFaultEffects(
   {
@@ -144,10 +154,10 @@ export const describeUnusedFault = ({ fault, reason }: FaultEffects[number]): st
 
 /** Makes the verdict of a case unknown if it would meet the user's expectations without a fault. */
 export function guardFaultEffects(cases: readonly CaseResult[]): void {
-  const all = cases.flatMap(({ facts }) => facts.faultEffects ?? []);
+  const all = cases.flatMap(getFaultEffects);
   for (const result of cases) {
-    const { facts, properties } = result;
-    const guard = checkFaultEffects(facts.faultEffects, all);
+    const { properties } = result;
+    const guard = checkFaultEffects(getFaultEffects(result), all);
     if (guard && properties.some(isOwnExpectation)) replaceChecks(result, [...properties, guard]);
   }
 }
@@ -179,6 +189,8 @@ export function skipFaultGuards<Result extends Pick<RunResult, "cases">>(run: Re
 
 /** The result is changed in place, because a copy would lack its `metrics`. */
 export function replaceChecks(result: CaseResult, properties: CaseResult["properties"]): void {
+  // A deferred answer must be written from the checks as they ran.
+  const { sentence } = result;
   Object.assign(result, { properties, verdict: worstVerdict(properties.map(expectationVerdict)) });
-  if (result.sentence) Object.assign(result, { sentence: summarizeCase(result) });
+  if (sentence) Object.assign(result, { sentence: summarizeCase(result) });
 }

@@ -40,6 +40,9 @@ export function findIdenticalRuns(
   });
 }
 
+export const hasEqualFingerprints = ({ cases }: RunResult): boolean =>
+  new Set(cases.map(({ fingerprint }) => fingerprint)).size < cases.length;
+
 /** Adds `identicalTo` to the results, in place, and a warning if the user can have caused it. */
 export function markIdenticalCases(
   scenario: Scenario,
@@ -48,7 +51,6 @@ export function markIdenticalCases(
   changes: object,
 ): void {
   const results = run.cases;
-  if (new Set(results.map(({ fingerprint }) => fingerprint)).size === results.length) return;
   const finished = results.map((result, index) => ({
     label: getCaseLabel(run, result),
     system: result.system,

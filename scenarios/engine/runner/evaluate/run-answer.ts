@@ -21,6 +21,7 @@ import type {
 } from "../../../../properties/results/run-result.ts";
 import { isImplicit } from "../../../../properties/results/verdict.ts";
 import { joinWithAnd } from "../../../../sim/faults/fault-formatting.ts";
+import { deferFields } from "../../../../sim/parts/collections/deferred.ts";
 import { groupBy } from "../../../../sim/parts/collections/group-by.ts";
 import { hasName } from "../../../../sim/parts/settings/setting.ts";
 import { countOf } from "../../../../sim/parts/text/number-text.ts";
@@ -58,6 +59,27 @@ export function answerRun(
   if (verdict !== "holds") return { ...answered, sentence: explainFailures(run) + unchecked };
   const passed = { ...answered, checkSummary: describeChecks(scenario, run) + unchecked };
   return { ...passed, sentence: answer ?? explainVerdict(passed) };
+}
+
+/** Returns a copy of the run that gets its lead, setup and sentences when one of them is first read. */
+export function deferAnswer(run: RunResult, describe: () => RunResult): RunResult {
+  const keys = [
+    "lead",
+    "setup",
+    "subject",
+    "explanation",
+    "cause",
+    "sentence",
+    "checkSummary",
+  ] as const;
+  const deferred = deferFields({ ...run }, keys, describe);
+  // `answerRun` writes these in place.
+  for (const each of run.cases)
+    deferFields(each, ["sentence", "note"], () => {
+      void deferred.sentence;
+      return {};
+    });
+  return deferred;
 }
 
 /** Describes the cases, or else the limits on their tables, that decide the verdict. */

@@ -2,7 +2,11 @@
 
 import type { Recorder } from "../../../../properties/contracts/system-checks.ts";
 import { assessDurability } from "../../../../properties/history-analysis/durability.ts";
-import { measureRun, type UnsentRequests } from "../../../../properties/metrics/measures.ts";
+import {
+  measureRequests,
+  measureRun,
+  type UnsentRequests,
+} from "../../../../properties/metrics/measures.ts";
 import { computeRequestMetrics } from "../../../../properties/metrics/request-metrics.ts";
 import type { HistoryRecorder } from "../../../../properties/recorders/history-recorder.ts";
 import type { LeadershipRecorder } from "../../../../properties/recorders/leadership-recorder.ts";
@@ -92,41 +96,51 @@ function withRegionNames(metrics: Measures, { regions, clientGroups }: Assembled
   return Object.fromEntries(Object.entries(metrics).map(([key, each]) => [rename(key), each]));
 }
 
+/** Measures the requests of the workload, which is the first and cheapest step of `measureCase`. */
+export function observeRequests(
+  { now }: Simulation,
+  { faults, phases }: Assembled,
+  history: History,
+  unsent: UnsentRequests = {},
+) {
+  // A stopped run has metrics only up to the time at which it stopped.
+  const loadEnds = Math.min(at(phases.loadEnds), now) as SimTime;
+  const observed = { history, loadEnds, unsent, faults: toFaultBands(faults, phases.loadEnds) };
+  const requests = measureRequests(observed);
+  const metrics = { ...requests.classes, ...requests.served };
+  boundServedShares(metrics, history, faults, unsent);
+  return { ...observed, requests, metrics };
+}
+
 /**
  * Returns the common metrics merged with `systemMetrics`, and facts about requests and leaders.
  * The last parameter is the traffic at the end of the workload.
  */
 export function measureCase(
-  { world, now }: Simulation,
+  { world }: Simulation,
   assembled: Assembled,
-  recorder: HistoryRecorder,
+  observed: ReturnType<typeof observeRequests>,
   systemMetrics: readonly Measures[],
   staleness?: Measures,
   leaders?: LeadershipRecorder,
-  unsent: UnsentRequests = {},
   unsentByTenant: ReadonlyMap<string, UnsentRequests> = new Map(),
   { sent, bytes = 0 }: Traffic = world.traffic(),
 ) {
   const { clientGroups, faults } = assembled;
-  const { loadEnds } = assembled.phases;
+  const { history, unsent } = observed;
   const spans = new Map(clientGroups.map(({ tenant = "", from, until }) => [tenant, until - from]));
-  const history = recorder.history();
   const bulkBytes = systemMetrics.reduce((sum, each) => sum + (each.bulkBytes?.value ?? 0), 0);
   const {
     metrics: commonMetrics,
     facts,
     outages,
   } = measureRun({
+    ...observed,
     explainOutage: leaders?.explain,
     spans,
-    unsent,
     staleness,
-    history,
-    faults: toFaultBands(faults, loadEnds),
     traffic: world.traffic(),
     workloadTraffic: { sent, bytes: bytes - bulkBytes },
-    // A stopped run has metrics only up to the time at which it stopped.
-    loadEnds: Math.min(at(loadEnds), now) as SimTime,
   });
   const leadership = leaders?.summarize();
   const all: Record<string, Measure> = {

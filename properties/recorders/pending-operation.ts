@@ -52,6 +52,13 @@ export function createPendingOperation(
     version: 0,
     units,
     error: undefined,
+    // With the common optional fields, nearly all operations have the same hidden class.
+    item: undefined,
+    bytes: undefined,
+    promised: undefined,
+    position: undefined,
+    invokedTick: undefined,
+    completedTick: undefined,
   };
   addDetails(operation, fact);
   return operation;

@@ -303,10 +303,11 @@ export const drawChance = (share: number, u32: () => number): boolean =>
 export const drawBelow = (count: number, u32: () => number): number =>
   count <= 1 ? 0 : Math.floor((u32() / 0x1_0000_0000) * count);
 
-export const keyName = (key: number): string => cachedNames[key] ?? `key-${key}`;
+export const keyName = (key: number): string =>
+  key < cachedNames.length ? (cachedNames[key] ??= `key-${key}`) : `key-${key}`;
 
-/** Precomputed names of the first keys, because Map lookups are faster with the same instance. */
-const cachedNames: readonly string[] = Array.from({ length: 4_096 }, (_, key) => `key-${key}`);
+/** The names of the first keys, because Map lookups are faster with the same instance. */
+const cachedNames = new Array<string | undefined>(1 << 16).fill(undefined);
 
 function takeNext(state: KeyState): number {
   const taken = state.next;

@@ -55,6 +55,5 @@ const isAnsweredRead = ({ kind, outcome }: Operation): boolean =>
 const asStrong = (operation: Operation): Operation => {
   const { kind, promised, consistency } = operation;
   if (kind !== "get" && promised === undefined && consistency === undefined) return operation;
-  const { promised: _, consistency: __, ...rest } = operation;
-  return { ...rest, consistency: kind === "get" ? "strong" : undefined };
+  return { ...operation, promised: undefined, consistency: kind === "get" ? "strong" : undefined };
 };

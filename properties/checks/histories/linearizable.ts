@@ -12,6 +12,7 @@ import { omitUntouchedItems } from "../../history-analysis/untouched-items.ts";
 import { checkLinearizable } from "../linearizability/check.ts";
 import { explainEarliestViolation } from "../linearizability/explain.ts";
 import { isLegalInLoggedOrder, type LoggedWrite } from "../linearizability/logged-order.ts";
+import { illegal } from "../linearizability/model.ts";
 import { keyValue } from "../linearizability/models/key-value.ts";
 import { createPart, type Part } from "../linearizability/part.ts";
 
@@ -70,7 +71,7 @@ export function searchLinearization(
   const firstAttempts = new Map<number, number>();
   for (const { request, retryOf } of readLog ? operations : [])
     if (retryOf !== undefined) firstAttempts.set(request, retryOf);
-  const parts = keys.filter(([, calls]) => !isSinglePut(calls)).map(toPart);
+  const parts = keys.filter(([, calls]) => !isLegalAsSent(calls)).map(toPart);
   const unresolved = parts.filter(
     (part) =>
       readLog === undefined || !isLegalInLoggedOrder(part, readLog(part.name), firstAttempts),
@@ -112,12 +113,23 @@ export const splitIntoKeyHistories = (operations: readonly Operation[]): Part<Op
 
 type KeyCalls = readonly [key: string, calls: readonly Operation[]];
 
-/** This is the whole history of most initial items in a stored run, and it is always linearizable. */
-const isSinglePut = ([first, second]: readonly Operation[]): boolean =>
-  second === undefined &&
-  first!.kind === "put" &&
-  first!.condition === undefined &&
-  first!.phase === "service";
+/**
+ * Whether the order of invocation is a linearization. It is for nearly all items, because their
+ * requests rarely overlap, and they then need neither a `Part` nor a search. An item with a call that
+ * may never take effect is left to the search.
+ */
+function isLegalAsSent(calls: readonly Operation[]): boolean {
+  let item = keyValue.initial;
+  let latestStart = Number.NEGATIVE_INFINITY;
+  for (const call of calls) {
+    latestStart = Math.max(latestStart, getStart(call));
+    const next = keyValue.step(item, call);
+    const returned = getReturnTime(call);
+    if (next === illegal || returned < latestStart || returned === Infinity) return false;
+    item = next;
+  }
+  return true;
+}
 
 const toPart = ([key, calls]: KeyCalls): Part<Operation> =>
   createPart(

@@ -61,17 +61,17 @@ export function buildCandidates<Call>(
   const returned = tightenReturnTimes(part, zones);
   const places = rankCalls(part, footprints, zones);
   const { indices, owed: required } = numberCandidates(returned, footprints, states.size);
-  const calls = Array.from(indices, (index) => part.calls[index]!);
-  const candidateFootprints = Array.from(indices, (index) => footprints[index]!);
+  const calls = indices.map((index) => part.calls[index]!);
+  const candidateFootprints = indices.map((index) => footprints[index]!);
   return {
     owed: required,
     calls,
-    indices,
-    invoked: Float64Array.from(indices, (index) => part.invoked[index]!),
-    returned: Float64Array.from(indices, (index) => returned[index]!),
-    unanswered: Uint8Array.from(indices, (index) => (part.returned[index] === Infinity ? 1 : 0)),
+    indices: new Int32Array(indices),
+    invoked: new Float64Array(indices.map((index) => part.invoked[index]!)),
+    returned: new Float64Array(indices.map((index) => returned[index]!)),
+    unanswered: new Uint8Array(indices.map((index) => (part.returned[index] === Infinity ? 1 : 0))),
     traces: candidateFootprints,
-    places: Int32Array.from(indices, (index) => places[index]!),
+    places: new Int32Array(indices.map((index) => places[index]!)),
     twins: findTwins(calls, required, model),
     unfinished: indexOptionalCalls(candidateFootprints, required),
   };
@@ -135,7 +135,7 @@ function numberCandidates(
     if (returned[index]! < Number.POSITIVE_INFINITY) required.push(index);
     else if (producedStates === undefined || producedStates.some(isUseful)) unfinished.push(index);
   });
-  return { indices: Int32Array.from(required.concat(unfinished)), owed: required.length };
+  return { indices: required.concat(unfinished), owed: required.length };
 }
 
 /**

@@ -19,9 +19,9 @@ export function extract<Call>(
   const part = {
     name,
     calls: indices.map((index) => calls[index]!),
-    invoked: Float64Array.from(indices, (index) => invoked[index]!),
-    returned: Float64Array.from(indices, (index) =>
-      isRequired(index) ? returned[index]! : Infinity,
+    invoked: new Float64Array(indices.map((index) => invoked[index]!)),
+    returned: new Float64Array(
+      indices.map((index) => (isRequired(index) ? returned[index]! : Infinity)),
     ),
   };
   return { part, indices };

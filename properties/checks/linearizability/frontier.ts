@@ -48,7 +48,7 @@ export function findFrontier<Call>(
  * if the partial one may have missed an order. Returns undefined if there is no legal order or the
  * step limit is reached.
  */
-function findOrder<Call>(
+export function findOrder<Call>(
   part: Part<Call>,
   model: Model<unknown, Call>,
   maxSteps: number,

@@ -27,8 +27,8 @@ export function createPart<Call>(name: string, timed: readonly TimedCall<Call>[]
   return {
     name,
     calls: sorted.map(({ call }) => call),
-    invoked: Float64Array.from(sorted, ({ invoked }) => invoked),
-    returned: Float64Array.from(sorted, ({ returned }) => returned),
+    invoked: new Float64Array(sorted.map(({ invoked }) => invoked)),
+    returned: new Float64Array(sorted.map(({ returned }) => returned)),
   };
 }
 

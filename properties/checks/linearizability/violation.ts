@@ -1,6 +1,6 @@
 import { createStepBudget, type RemainingBudget } from "./budget.ts";
 import { extractPrefix, listFinishedCalls } from "./extract.ts";
-import { type Frontier, findFrontier } from "./frontier.ts";
+import { type Frontier, findFrontier, findOrder } from "./frontier.ts";
 import { minimize } from "./minimize.ts";
 import type { Model } from "./model.ts";
 import type { Part } from "./part.ts";
@@ -33,10 +33,23 @@ const totalSteps = 4_000_000;
 const stepsPerCall = 20;
 const stepsPerSearch = 50_000;
 
+const getPrefixSteps = ({ calls }: Part<unknown>): number =>
+  stepsPerCall * calls.length + stepsPerSearch;
+
 /** Finds the longest prefix of a part that has a legal order. */
-export function findLegalPrefix<Call>(part: Part<Call>, model: Model<unknown, Call>): Frontier {
-  const steps = stepsPerCall * part.calls.length + stepsPerSearch;
-  return findFrontier(part, model, steps, createStepBudget(totalSteps));
+export const findLegalPrefix = <Call>(part: Part<Call>, model: Model<unknown, Call>): Frontier =>
+  findFrontier(part, model, getPrefixSteps(part), createStepBudget(totalSteps));
+
+/** Whether one search finds a legal order of the calls that had returned by `instant`. */
+export function isLegalUntil<Call>(
+  part: Part<Call>,
+  model: Model<unknown, Call>,
+  instant: number,
+): boolean {
+  const finished = listFinishedCalls(part).filter((index) => part.returned[index]! <= instant);
+  if (finished.length === 0) return true;
+  const { part: prefix } = extractPrefix(part, finished);
+  return findOrder(prefix, model, getPrefixSteps(part), createStepBudget(totalSteps)) !== undefined;
 }
 
 /**

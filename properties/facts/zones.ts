@@ -78,10 +78,7 @@ export function measureZones(
 const getWait = ({ invoked, completed }: Operation): number => (completed ?? Infinity) - invoked;
 
 const findMedianWait = (attempts: readonly Operation[]): number =>
-  quantile(
-    Float64Array.from(attempts, getWait).sort((one, other) => one - other),
-    0.5,
-  );
+  quantile(new Float64Array(attempts.map(getWait)).sort(), 0.5);
 
 /**
  * Returns the attempts that no recovery followed, and the length of each late attempt's outage. That
@@ -112,16 +109,24 @@ function findLateOutages(
   return { lengths, unrecovered };
 }
 
+function isUnserved(attempt: Operation): boolean {
+  const cause = classifyFailure(attempt)?.cause;
+  return cause === "failed" || cause === "throttled";
+}
+
 function findState(
   attempts: readonly Operation[],
   { lengths, unrecovered }: ReturnType<typeof findLateOutages>,
   { from }: Period,
   late: Period,
 ): Pick<ZoneFacts, "state" | "share" | "latency"> {
-  const usual = findMedianWait(
-    attempts.filter((it) => it.completed! < (from || late.from) && isServed(it)),
-  );
-  const isInOutage = (it: Operation) => lengths.has(it) && lengths.get(it)! >= minSlowdown * usual;
+  let usual: number | undefined;
+  const getUsual = () =>
+    (usual ??= findMedianWait(
+      attempts.filter((it) => it.completed! < (from || late.from) && isServed(it)),
+    ));
+  const isInOutage = (it: Operation) =>
+    lengths.has(it) && lengths.get(it)! >= minSlowdown * getUsual();
   const sent = attempts.filter(({ invoked }) => invoked >= late.from && invoked < late.until);
   const served = sent.filter(
     (it) => it.completed! <= late.until && isServed(it) && !isInOutage(it),
@@ -129,22 +134,24 @@ function findState(
   // A worker that waits for a response sends nothing, so its attempt may be an earlier one.
   if (served.length === 0 && attempts.some(isInOutage)) return { state: "unavailable", share: 1 };
 
-  const requests = [...groupBy(sent, (it) => it.retryOf ?? it.request).values()].filter(
+  const isAffected = (own: readonly Operation[]) => isUnserved(own.at(-1)!) || own.some(isInOutage);
+  // Only a zone with an affected attempt needs its attempts grouped into requests.
+  const suspects = sent.some((it) => isUnserved(it) || isInOutage(it)) ? sent : [];
+  const requests = [...groupBy(suspects, (it) => it.retryOf ?? it.request).values()].filter(
     (own) => own[0]!.invoked <= late.until - slowWait,
   );
-  const affected = requests.filter((own) => {
-    const cause = classifyFailure(own.at(-1)!)?.cause;
-    return cause === "failed" || cause === "throttled" || own.some(isInOutage);
-  });
+  const affected = requests.filter(isAffected);
   // Throttling and scattered failures are no outage, but they count if they recur.
   if (affected.length > 1 || affected[0]?.some(isInOutage))
     return { state: "unavailable", share: affected.length / requests.length };
   if (served.length === 0 || attempts.some((it) => unrecovered.has(it)))
     return { state: "unknown" };
+  const longest = served.reduce((max, it) => Math.max(max, getWait(it)), 0);
   const isSlow =
-    usual > 0 && findMedianWait(served) >= Math.max(notableLatency, minSlowdown * usual);
-  const latency = isSlow && served.reduce((max, it) => Math.max(max, getWait(it)), 0);
-  return { state: "available", ...(latency && { latency }) };
+    longest >= notableLatency &&
+    getUsual() > 0 &&
+    findMedianWait(served) >= Math.max(notableLatency, minSlowdown * getUsual());
+  return { state: "available", ...(isSlow && { latency: longest }) };
 }
 
 /**

@@ -58,7 +58,15 @@ export function listBurstFacts(
       access === "read" && consistency === "eventual"
         ? 1.5 * config!.eventualReadsPerReplica
         : capacity;
-    const groups = groupBy(keyed, (each) => `${findPartition(each)} ${getCapacity(each)}`);
+    // A route lookup is expensive, and most accesses repeat an item.
+    const known = new Map<string, { readonly capacity: number; readonly group: string }>();
+    const groups = groupBy(keyed, (each) => {
+      const capacity = getCapacity(each);
+      let item = known.get(each.key);
+      if (item?.capacity !== capacity)
+        known.set(each.key, (item = { capacity, group: `${findPartition(each)} ${capacity}` }));
+      return item.group;
+    });
     return [...groups.values()]
       .flatMap((own) => {
         const burst = findBurst(own, getCapacity(own[0]!), log.loadEnds);

@@ -7,5 +7,6 @@ import { iterateInGroups } from "../../sim/parts/collections/stored-list.ts";
  * memory or contains transactions, queries or scans.
  */
 export function* splitHistoryByItem(history: History): Generator<History, void> {
-  for (const operations of iterateInGroups(history.operations)) yield { ...history, operations };
+  for (const operations of iterateInGroups(history.operations))
+    yield operations === history.operations ? history : { ...history, operations };
 }

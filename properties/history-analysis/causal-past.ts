@@ -6,8 +6,9 @@
  */
 
 import { getEnd, getStart } from "../../sim/client/event-order.ts";
-import { isWrite, type Operation } from "../../sim/client/history.ts";
+import type { Operation } from "../../sim/client/history.ts";
 import { countBefore } from "../../sim/parts/collections/count-before.ts";
+import { defineView, groupWritesByItem } from "./history-index.ts";
 import {
   findVersionBefore,
   type ObservedVersion,
@@ -48,7 +49,7 @@ const maxOperations = 1 << 18;
  */
 export function createCausalPast(
   operations: readonly Operation[],
-  writers: ReadonlyMap<string, Operation>,
+  writers: WritesByVersion,
   items?: ReadonlySet<string>,
 ): CausalPast | undefined {
   if (!canTrackCausality(operations)) return undefined;
@@ -68,7 +69,7 @@ export function createCausalPast(
         if (known === undefined) learned.set(item, (known = new Map()));
         recordObservedVersion(known, client, version, operation);
       }
-      const writer = writers.get(`${item} ${version}`);
+      const writer = writers.get(item)?.get(version);
       // Skip unknown writers, the client's own writes and TTL deletes. DynamoDB makes a TTL delete
       // itself, so it has a negative client number and no causal past.
       if (writer === undefined || writer.client === client || writer.client < 0) return;
@@ -93,18 +94,21 @@ export function createCausalPast(
   };
 }
 
+type WritesByVersion = ReadonlyMap<string, ReadonlyMap<number, Operation>>;
+
 /** Indexes writes by item and version, including writes that were never acknowledged. */
-export function indexWritesByVersion(
-  operations: readonly Operation[],
-): ReadonlyMap<string, Operation> {
-  const writers = new Map<string, Operation>();
-  for (const operation of operations) {
-    if (!isWrite(operation)) continue;
-    const position = operation.position ?? operation.version ?? 0;
-    if (position > 0) writers.set(`${operation.key} ${position}`, operation);
+export const indexWritesByVersion = defineView((operations): WritesByVersion => {
+  const writers = new Map<string, Map<number, Operation>>();
+  for (const [item, writes] of groupWritesByItem(operations)) {
+    const byVersion = new Map<number, Operation>();
+    for (const write of writes) {
+      const position = write.position ?? write.version ?? 0;
+      if (position > 0) byVersion.set(position, write);
+    }
+    writers.set(item, byVersion);
   }
   return writers;
-}
+});
 
 /** Merges a clock with everything that a write's client had seen when it sent the write. */
 function mergeClocks(

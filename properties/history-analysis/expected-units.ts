@@ -10,12 +10,8 @@ import {
   type Operation,
   type PartOperation,
 } from "../../sim/client/history.ts";
-import {
-  findPossibleWrites,
-  groupWritesByItem,
-  mayProduce,
-  type PossibleStates,
-} from "./possible-writes.ts";
+import { groupWritesByItem } from "./history-index.ts";
+import { findPossibleWrites, mayProduce, type PossibleStates } from "./possible-writes.ts";
 import { readUnits, writeUnits } from "./rules/capacity-units.ts";
 import { mergeTokenAttempts } from "./single-item-operations.ts";
 import { omitUnobservedItems } from "./untouched-items.ts";
@@ -48,8 +44,9 @@ export function* iterateExpectedUnits(
   const items = new Map<string, ItemWrites>();
   const estimate = (operation: Operation) => {
     const { key } = operation;
-    if (!items.has(key)) items.set(key, indexWrites(writesByItem.get(key) ?? []));
-    return estimateOperation(operation, items.get(key)!);
+    let item = items.get(key);
+    if (item === undefined) items.set(key, (item = indexWrites(writesByItem.get(key) ?? [])));
+    return estimateOperation(operation, item);
   };
   for (const operation of operations) {
     if (!isCharged(operation) || (phase && operation.phase !== phase)) continue;
@@ -111,8 +108,9 @@ function indexWrites(writes: readonly Operation[]): ItemWrites {
   for (const write of writes) {
     if (write.outcome === "fail" || write.kind === "delete") continue;
     const value = write.kind === "put" ? write.argument : getUpdateResult(write);
-    const sizes = sizesByValue.get(value) ?? [];
-    if (!sizes.includes(write.bytes)) sizesByValue.set(value, [...sizes, write.bytes]);
+    const sizes = sizesByValue.get(value);
+    if (sizes === undefined) sizesByValue.set(value, [write.bytes]);
+    else if (!sizes.includes(write.bytes)) sizes.push(write.bytes);
   }
   return { writes, sizes: [...new Set([0, ...writes.map(getSizeAfter)])], sizesByValue };
 }

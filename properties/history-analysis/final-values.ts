@@ -74,10 +74,11 @@ function inspectReplicas({ writes, finalValues }: WrittenItem, { at, read }: Fin
 }
 
 function listItemWrites({ operations, finalState, scopes }: History): readonly ItemWrite[] {
-  const requests = operations.flatMap((attempt) => {
+  const candidates = operations.filter((each) => isWrite(each) || each.parts !== undefined);
+  const requests = candidates.map((attempt) => {
     const isRolledBack = attempt.outcome === "ok" && scopes?.rolledBack?.has(attempt.request);
     const operation = isRolledBack ? { isRolledBack, ...attempt } : attempt;
-    if (operation.parts === undefined) return isWrite(operation) ? operation : [];
+    if (operation.parts === undefined) return operation;
     const { token, ...transaction } = operation;
     // Without versions, an update counts as acknowledged even if the response lacks its result.
     const parts = operation.parts.filter(isWrite).map((part) => ({ ...part, version: undefined }));

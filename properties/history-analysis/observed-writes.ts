@@ -10,6 +10,7 @@ import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { itemName, toItemKey } from "../../sim/parts/requests/item-key.ts";
 import { createUnknownFinding, type Finding } from "../contracts/property.ts";
 import { getRegionlessItemName } from "./global-item-name.ts";
+import { defineView } from "./history-index.ts";
 import { getOperationItem, mayProduce } from "./possible-writes.ts";
 import { splitTransactions } from "./single-item-operations.ts";
 import { matchesSortCondition } from "./sort-order.ts";
@@ -30,7 +31,8 @@ export function requireObservedWrite(
   noun: string,
 ): Finding {
   if (finding.verdict !== "holds" || hasObservedWrite(operations, examined)) return finding;
-  if (listObservers(examined).length === 0) return explainMissingRequests(operations, noun);
+  if (!splitTransactions(examined).some(isObserver))
+    return explainMissingRequests(operations, noun);
   return createUnknownFinding(
     listWrites(operations).some(({ outcome }) => outcome === "ok")
       ? `no ${noun} observed an item that the workload had written; use fewer keys or more requests`
@@ -49,16 +51,14 @@ export function hasObservedWrite(
   operations: readonly Operation[],
   examined: readonly Operation[],
 ): boolean {
-  const observers = listObservers(examined);
-  if (observers.length === 0) return false;
-  const writes = listWrites(operations);
-  const byItem = groupBy(writes, getRegionlessItemName);
-  const deletes = writes.filter(({ kind }) => kind === "delete");
-  return observers.some((observer) =>
-    (observer.page ? toItemReads(observer, deletes) : [observer]).some((read) =>
+  let writes: ReturnType<typeof indexWrites> | undefined;
+  return splitTransactions(examined).some((observer) => {
+    if (!isObserver(observer)) return false;
+    const { byItem, deletes } = (writes ??= indexWrites(operations));
+    return (observer.page ? toItemReads(observer, deletes) : [observer]).some((read) =>
       byItem.get(getRegionlessItemName(read))?.some((write) => dependsOn(read, write)),
-    ),
-  );
+    );
+  });
 }
 
 const listWrites = (operations: readonly Operation[]): readonly Operation[] =>
@@ -66,13 +66,16 @@ const listWrites = (operations: readonly Operation[]): readonly Operation[] =>
     (each) => each.phase === "load" && each.outcome !== "fail" && isWrite(each),
   );
 
-const listObservers = (examined: readonly Operation[]): readonly Operation[] =>
-  splitTransactions(examined).filter(
-    (each) =>
-      each.phase === "load" &&
-      (each.outcome === "ok" || each.error === "condition-failed") &&
-      (each.page !== undefined || observesState(each)),
-  );
+const indexWrites = defineView((operations) => {
+  const writes = listWrites(operations);
+  const deletes = writes.filter(({ kind }) => kind === "delete");
+  return { byItem: groupBy(writes, getRegionlessItemName), deletes };
+});
+
+const isObserver = (operation: Operation): boolean =>
+  operation.phase === "load" &&
+  (operation.outcome === "ok" || operation.error === "condition-failed") &&
+  (operation.page !== undefined || observesState(operation));
 
 function dependsOn(observer: Operation, write: Operation): boolean {
   if (observer.request === write.request || precedes(observer, write)) return false;

@@ -4,6 +4,7 @@
  */
 
 import type { Operation } from "../../sim/client/history.ts";
+import { defineView } from "./history-index.ts";
 import { splitTransactions } from "./single-item-operations.ts";
 
 /**
@@ -20,7 +21,7 @@ export function hasPosition({ kind, result, version }: Operation): boolean {
  * Finds the items that have a response without a position. Their writes cannot be compared by
  * position.
  */
-export function findItemsWithoutPositions(operations: readonly Operation[]): ReadonlySet<string> {
+export const findItemsWithoutPositions = defineView((operations): ReadonlySet<string> => {
   const items = new Set<string>();
   for (const operation of splitTransactions(operations)) {
     const { kind, outcome, key } = operation;
@@ -28,4 +29,4 @@ export function findItemsWithoutPositions(operations: readonly Operation[]): Rea
     if (isSingleItem && outcome === "ok" && !hasPosition(operation)) items.add(key);
   }
   return items;
-}
+});

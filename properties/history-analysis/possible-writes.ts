@@ -1,6 +1,5 @@
 import { getEnd, getStart } from "../../sim/client/event-order.ts";
-import { isWrite, type Operation } from "../../sim/client/history.ts";
-import { groupBy } from "../../sim/parts/collections/group-by.ts";
+import type { Operation } from "../../sim/client/history.ts";
 import type { Value } from "../../sim/parts/requests/condition.ts";
 import { type ItemKey, itemName } from "../../sim/parts/requests/item-key.ts";
 
@@ -84,10 +83,6 @@ export const isPossibleValue = (
 
 /** Returns the table, partition key and sort key of an operation's item. */
 export const getOperationItem = ({ item, key }: Operation): ItemKey => item ?? { key };
-
-/** Groups writes by item name, in order of invocation. */
-export const groupWritesByItem = (operations: readonly Operation[]): Map<string, Operation[]> =>
-  groupBy(operations, (operation) => (isWrite(operation) ? operation.key : undefined));
 
 /** The name of an item's collection: its table and partition key, without the sort key. */
 export function getCollectionName(operation: Operation): string {

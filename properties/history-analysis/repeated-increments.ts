@@ -7,13 +7,14 @@ import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { splitHistoryByItem } from "./by-item.ts";
 import { type CounterWrites, classifyCounterWrites } from "./counters.ts";
 import { getRegionlessItemName } from "./global-item-name.ts";
+import { groupByItem } from "./history-index.ts";
 import { splitTransactions } from "./single-item-operations.ts";
 
 /** Groups operations by item, for the items whose only writes are increments by one. */
 export function groupByCounter(
   operations: readonly Operation[],
 ): ReadonlyMap<string, readonly Operation[]> {
-  const byKey = groupBy(splitTransactions(operations), ({ key }) => key);
+  const byKey = groupByItem(splitTransactions(operations));
   return new Map(
     [...byKey].filter(([, all]) => {
       const writes = all.filter((each) => isWrite(each) && !isZeroPreload(each));

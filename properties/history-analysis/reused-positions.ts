@@ -15,6 +15,7 @@ import { EarliestFirst } from "../../sim/parts/collections/earliest-first.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { itemName, toItemKey } from "../../sim/parts/requests/item-key.ts";
 import type { PageItem } from "../../sim/parts/requests/operation.ts";
+import { defineView, groupByItem } from "./history-index.ts";
 import { toPlain } from "./history-rewrite.ts";
 import { mayProduce } from "./possible-writes.ts";
 import { splitTransactions } from "./single-item-operations.ts";
@@ -41,11 +42,11 @@ export function renumberReusedPositions(history: History): History {
   const { operations } = history;
   const suspects = findSuspectItems(operations);
   if (suspects.size === 0) return history;
-  const accesses = groupBy(splitTransactions(operations), (each) =>
-    suspects.has(each.key) && (each.kind === "get" || isWrite(each)) ? each.key : undefined,
+  const accesses = splitTransactions(operations).filter(
+    (each) => suspects.has(each.key) && (each.kind === "get" || isWrite(each)),
   );
   const items = new Map<string, Renumber>();
-  for (const [key, ofItem] of accesses) {
+  for (const [key, ofItem] of groupByItem(accesses)) {
     const renumber = createNumbering(listVersions(ofItem));
     if (renumber) items.set(key, renumber);
   }
@@ -59,7 +60,7 @@ const getValue = ({ kind, argument, result }: Access): ItemValue =>
   kind === "put" ? argument : kind === "delete" ? undefined : result;
 
 /** Finds the items with a write whose position is not above all that clients had already seen. */
-function findSuspectItems(operations: readonly Operation[]): ReadonlySet<string> {
+const findSuspectItems = defineView((operations): ReadonlySet<string> => {
   const suspects = new Set<string>();
   const items = new Map<string, { seen: number; pending: EarliestFirst<number> }>();
   for (const operation of operations) {
@@ -78,7 +79,7 @@ function findSuspectItems(operations: readonly Operation[]): ReadonlySet<string>
     }
   }
   return suspects;
-}
+});
 
 /** Sorted by position. */
 function listVersions(accesses: readonly Operation[]): Version[] {

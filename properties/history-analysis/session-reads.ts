@@ -3,7 +3,7 @@
  * item versions that a client sees with those it wrote and read earlier, ordered by client time.
  */
 
-import { getEnd, getStart } from "../../sim/client/event-order.ts";
+import { getStart } from "../../sim/client/event-order.ts";
 import { isWrite, type Operation } from "../../sim/client/history.ts";
 import { splitHistoryByItem } from "./by-item.ts";
 import {
@@ -12,6 +12,7 @@ import {
   createCausalPast,
   indexWritesByVersion,
 } from "./causal-past.ts";
+import { hasSucceeded, listByCompletion } from "./history-index.ts";
 import {
   findVersionBefore,
   type ObservedVersion,
@@ -81,7 +82,7 @@ interface SessionState extends Omit<SessionReads, "isCausalKnown" | "unplaced"> 
  * index page is not checked, because its index key may have changed.
  */
 export function checkSessionGuarantees(operations: readonly Operation[]): SessionReads {
-  const byCompletion = sortByCompletion(operations);
+  const byCompletion = listByCompletion(operations);
   return replaySessions(
     byCompletion,
     createCausalPast(byCompletion, indexWritesByVersion(operations)),
@@ -97,7 +98,7 @@ export interface SessionCounts extends Pick<SessionReads, "seen" | "unplaced" | 
  * separately.
  */
 export function countSessionReads(operations: readonly Operation[]): SessionCounts {
-  const isCausalKnown = canTrackCausality(operations.filter(isAnswered));
+  const isCausalKnown = canTrackCausality(operations.filter(hasSucceeded));
   const seen = { strong: 0, eventual: 0, index: 0 };
   const counts = new Map<string, number>();
   let unplaced = 0;
@@ -110,7 +111,7 @@ export function countSessionReads(operations: readonly Operation[]): SessionCoun
     }
   };
   for (const part of isCausalKnown ? [{ operations }] : splitHistoryByItem({ operations })) {
-    const byCompletion = sortByCompletion(part.operations);
+    const byCompletion = listByCompletion(part.operations);
     const suspectItems = findItemsSeenOutOfOrder(byCompletion);
     const causalPast =
       isCausalKnown && suspectItems.size > 0
@@ -248,12 +249,6 @@ function reportIfOlder(
   if (known === undefined || known.version <= observation.version) return;
   found.push({ guarantee, type, ...observation, known: known.version, by: known.by });
 }
-
-const isAnswered = ({ outcome, completed }: Operation): boolean =>
-  outcome === "ok" && completed !== undefined;
-
-const sortByCompletion = (operations: readonly Operation[]): readonly Operation[] =>
-  operations.filter(isAnswered).sort((left, right) => getEnd(left) - getEnd(right));
 
 /**
  * Finds the items for which a response had an older version than an earlier response. Only these

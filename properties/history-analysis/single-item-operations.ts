@@ -1,6 +1,7 @@
 /** Splits transactions into single-item operations, for checks that examine one item at a time. */
 
 import type { Operation } from "../../sim/client/history.ts";
+import { defineListView } from "./history-index.ts";
 
 /**
  * Replaces each transaction with one operation per item, and leaves other requests unchanged.
@@ -10,7 +11,7 @@ import type { Operation } from "../../sim/client/history.ts";
  * the first attempt. An action whose result is not in the response has an unknown outcome. Canceled
  * transactions and condition checks provide no information.
  */
-export function splitTransactions(operations: readonly Operation[]): readonly Operation[] {
+export const splitTransactions = defineListView((operations) => {
   if (!operations.some(({ parts }) => parts !== undefined)) return operations;
   const singles: Operation[] = [];
   for (const operation of mergeTokenAttempts(operations)) {
@@ -18,13 +19,13 @@ export function splitTransactions(operations: readonly Operation[]): readonly Op
     else for (const single of splitTransaction(operation)) singles.push(single);
   }
   return singles;
-}
+});
 
 /**
  * Merges the attempts that share an idempotency token into one request, at the position of the
  * first.
  */
-export function mergeTokenAttempts(operations: readonly Operation[]): readonly Operation[] {
+export const mergeTokenAttempts = defineListView((operations) => {
   if (!operations.some(({ token }) => token !== undefined)) return operations;
   const merged = new Map<string, Operation>();
   const inOrder: (Operation | string)[] = [];
@@ -45,7 +46,7 @@ export function mergeTokenAttempts(operations: readonly Operation[]): readonly O
   return inOrder.map((operationOrToken) =>
     typeof operationOrToken === "string" ? merged.get(operationOrToken)! : operationOrToken,
   );
-}
+});
 
 /** Merges two attempts, keeping the response that determines the transaction's outcome. */
 function mergeAttempts(before: Operation, attempt: Operation): Operation {

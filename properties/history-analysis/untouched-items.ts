@@ -12,6 +12,7 @@ import {
   type UntouchedItems,
 } from "../../sim/client/history.ts";
 import { getRegionlessItemName } from "./global-item-name.ts";
+import { sealOperations } from "./history-index.ts";
 import { getOperationItem } from "./possible-writes.ts";
 
 /** Returns undefined if there are none. */
@@ -50,7 +51,7 @@ export function omitUntouchedItems(history: History): History {
   if (untouched === undefined) return history;
   if (!reduced.has(history)) {
     const operations = history.operations.filter(({ request }) => !untouched.puts.has(request));
-    reduced.set(history, { ...rest, operations });
+    reduced.set(history, { ...rest, operations: sealOperations(operations) });
   }
   return reduced.get(history)!;
 }

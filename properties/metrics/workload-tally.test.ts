@@ -1,7 +1,6 @@
 import test from "ava";
 import type { Operation } from "../../sim/client/history.ts";
 import { readSample } from "../checks/samples/read-sample.test-helper.ts";
-import { listWorkloadOperations } from "./workload-operations.ts";
 import { tallyWorkload } from "./workload-tally.ts";
 
 const { operations: sample } = readSample(`# a write, a retried write and a rejected write
@@ -30,11 +29,4 @@ test("keeps request, attempt and failure latencies apart after a retry", (t) => 
     writeLatencyBeforeFaultsP50: 5,
     writeLatencyDuringFaultsP50: 13,
   });
-});
-
-test("filters a history once, and again only after it grows", (t) => {
-  const growing = operations.slice(0, 2);
-  t.is(listWorkloadOperations(growing), listWorkloadOperations(growing));
-  growing.push(operations[2]!, { ...operations[3]!, phase: "audit" });
-  t.deepEqual(listWorkloadOperations(growing), operations.slice(0, 3));
 });

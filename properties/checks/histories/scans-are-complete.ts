@@ -6,11 +6,11 @@ import { type ItemKey, itemName, toItemKey } from "../../../sim/parts/requests/i
 import type { PageItem } from "../../../sim/parts/requests/operation.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
 import { createUnknownFinding, defineHistoryCheck } from "../../contracts/property.ts";
+import { groupWritesByItem } from "../../history-analysis/history-index.ts";
 import { requireObservedWrite } from "../../history-analysis/observed-writes.ts";
 import {
   findPossibleWrites,
   getOperationItem,
-  groupWritesByItem,
   isPossibleValue,
 } from "../../history-analysis/possible-writes.ts";
 import { splitTransactions } from "../../history-analysis/single-item-operations.ts";

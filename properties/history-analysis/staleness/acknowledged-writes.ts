@@ -1,8 +1,9 @@
 /** Indexes the acknowledged writes of each item, to determine which writes a later read missed. */
 
 import { getEnd, getStart } from "../../../sim/client/event-order.ts";
-import { isWrite, type Operation } from "../../../sim/client/history.ts";
+import type { Operation } from "../../../sim/client/history.ts";
 import { countBefore, countUpTo } from "../../../sim/parts/collections/count-before.ts";
+import { defineView, groupWritesByItem } from "../history-index.ts";
 import { findItemsWithoutPositions } from "../positions.ts";
 import { splitTransactions } from "../single-item-operations.ts";
 
@@ -35,35 +36,32 @@ export interface WriteIndex {
 
 export function createWriteIndex(operations: readonly Operation[]): WriteIndex {
   const singleItemOperations = splitTransactions(operations);
-  const writes = singleItemOperations.filter(isWrite);
   return {
-    acknowledged: indexAcknowledgedWrites(writes),
-    resolveVersion: createVersionResolver(writes),
+    acknowledged: indexAcknowledgedWrites(singleItemOperations),
+    resolveVersion: createVersionResolver(singleItemOperations),
     itemsWithoutPositions: findItemsWithoutPositions(singleItemOperations),
   };
 }
 
-export function indexAcknowledgedWrites(operations: readonly Operation[]): AcknowledgedWrites {
-  const writes = splitTransactions(operations)
-    .filter((operation) => isWrite(operation) && operation.outcome === "ok")
-    .map((write) => ({
-      request: write.request,
-      key: write.key,
-      version: write.version ?? 0,
-      at: getEnd(write),
-    }))
-    .sort((one, other) => one.at - other.at || one.version - other.version);
+export const indexAcknowledgedWrites = defineView((operations): AcknowledgedWrites => {
   const byItem = new Map<string, AcknowledgedWrite[]>();
-  for (const { request, key, at, version } of writes) {
-    const list = byItem.get(key) ?? [];
-    byItem.set(key, list);
-    const before = list.at(-1);
-    const isNewest = before === undefined || version > before.newest;
-    const { newest, newestAt } = isNewest ? { newest: version, newestAt: at } : before;
-    list.push({ request, at, version, newest, newestAt });
+  for (const [key, writes] of groupWritesByItem(splitTransactions(operations))) {
+    const acknowledged = writes
+      .filter(({ outcome }) => outcome === "ok")
+      .sort(
+        (one, other) => getEnd(one) - getEnd(other) || (one.version ?? 0) - (other.version ?? 0),
+      );
+    let [newest, newestAt] = [Number.NEGATIVE_INFINITY, 0];
+    const list = acknowledged.map((write) => {
+      const { request, version = 0 } = write;
+      const at = getEnd(write);
+      if (version > newest) [newest, newestAt] = [version, at];
+      return { request, at, version, newest, newestAt };
+    });
+    if (list.length > 0) byItem.set(key, list);
   }
   return byItem;
-}
+});
 
 /**
  * Returns a function that finds the version a read observed. A read that finds no item observes the
@@ -84,7 +82,7 @@ export function createVersionResolver(
 }
 
 /** Groups deletes by item, in the order in which they were sent. */
-function indexRemovals(operations: readonly Operation[]): ReadonlyMap<string, readonly Removal[]> {
+const indexRemovals = defineView((operations): ReadonlyMap<string, readonly Removal[]> => {
   const byItem = new Map<string, Removal[]>();
   const deletes = splitTransactions(operations)
     .filter(({ kind, outcome }) => kind === "delete" && outcome !== "fail")
@@ -99,7 +97,7 @@ function indexRemovals(operations: readonly Operation[]): ReadonlyMap<string, re
     });
   }
   return byItem;
-}
+});
 
 /**
  * Returns the last write that was acknowledged before `instant`. Its `newest` field is the newest

@@ -8,10 +8,10 @@ import { getEnd, getStart, precedes } from "../../../sim/client/event-order.ts";
 import type { Operation } from "../../../sim/client/history.ts";
 import { countBefore, countUpTo } from "../../../sim/parts/collections/count-before.ts";
 import { groupBy } from "../../../sim/parts/collections/group-by.ts";
+import { groupWritesByItem } from "../history-index.ts";
 import {
   findPossibleWrites,
   getValueKey,
-  groupWritesByItem,
   listValueKeys,
   mayProduce,
   type PossibleStates,

@@ -4,13 +4,14 @@
  */
 
 import type { Operation } from "../../../sim/client/history.ts";
+import { indexByRequest } from "../history-index.ts";
 
 /** The returned function finds the write that a read of `readBack` tests, and none for other reads. */
 export function indexReadBackWrites(operations: readonly Operation[]) {
   let byRequest: ReadonlyMap<number, Operation> | undefined;
   return ({ readsBack }: Operation): Operation | undefined => {
     if (readsBack === undefined) return undefined;
-    byRequest ??= new Map(operations.map((each) => [each.request, each]));
+    byRequest ??= indexByRequest(operations);
     return byRequest.get(readsBack);
   };
 }

@@ -1,7 +1,9 @@
 import { getStart, toTime } from "../../../sim/client/event-order.ts";
 import type { History, Operation } from "../../../sim/client/history.ts";
+import { countBefore } from "../../../sim/parts/collections/count-before.ts";
 import { CountedValues } from "../../../sim/parts/collections/counted-values.ts";
 import type { IndexDefinition } from "../../contracts/index-definition.ts";
+import { defineSelection } from "../../history-analysis/history-index.ts";
 import {
   getReadType,
   listReturnedItems,
@@ -11,7 +13,6 @@ import {
 import { renumberReusedPositions } from "../../history-analysis/reused-positions.ts";
 import {
   type AcknowledgedWrite,
-  findLastAcknowledgedBefore,
   findMissedWrites,
   type WriteIndex,
 } from "../../history-analysis/staleness/acknowledged-writes.ts";
@@ -48,13 +49,14 @@ export function computeStaleness(
   /** How long before each stale eventual read the write that it missed was acknowledged. */
   readonly ages: CountedValues;
 } {
-  const history = renumberReusedPositions(omitUnobservedItems(recorded));
+  const observed = omitUnobservedItems(recorded);
+  const history = renumberReusedPositions(observed);
   const { facts: queries, stale, missing, revisedPages } = checkQueries(history, indexes);
   const revised =
     revisedPages.size === 0
       ? history.operations
       : history.operations.map((each) => revisedPages.get(each) ?? each);
-  const operations = revised.filter(({ phase }) => phase !== "audit");
+  const operations = omitFinalReads(revised);
   const isWeak = (type: ReadType | undefined): boolean => type === "eventual" || type === "index";
   const hasWeakReads = operations.some((operation) => isWeak(getReadType(operation)));
   const tallies = {
@@ -80,13 +82,15 @@ export function computeStaleness(
       ? [{ type: isEventual ? "eventual" : "strong", count: 1, own: Number(writer === "own") }]
       : [],
   );
+  // The omitted initial items are no part of the workload, so they need no second count.
+  const isRenumbered = history !== recorded && revised !== observed.operations;
   const metrics = {
     ...measureEventualReads(reads, ages),
     ...measureStaleShares(reads, queries),
     ...computeSessionMetrics(
       listWorkloadOperations(revised),
       [...missing, ...absent],
-      history === recorded ? undefined : listWorkloadOperations(recorded.operations),
+      isRenumbered ? listWorkloadOperations(recorded.operations) : undefined,
     ),
   };
   return {
@@ -98,6 +102,8 @@ export function computeStaleness(
     curves: readTypes.flatMap((type) => tallies[type].curve() ?? []),
   };
 }
+
+const omitFinalReads = defineSelection(({ phase }) => phase !== "audit");
 
 function recordReads(
   tallies: Readonly<Record<ReadType, StalenessTally>>,
@@ -131,15 +137,28 @@ function recordVersionRead(
 ): void {
   const { invoked } = read;
   const start = getStart(read);
-  let sampledWrite = findLastAcknowledgedBefore(writes, start);
-  if (sampledWrite === undefined) return;
+  let count = countBefore(writes, start);
+  if (count === 0) return;
   tally.noteRead(findMissedWrites(writes, versionRead, start).versions);
   // Walk back in time and sample the latest write of each age interval.
-  while (sampledWrite !== undefined) {
-    const intervalEnd = tally.noteWrite(
-      invoked - toTime(sampledWrite.at),
-      sampledWrite.version <= versionRead,
-    );
-    sampledWrite = findLastAcknowledgedBefore(writes, invoked - intervalEnd + 1);
+  while (count > 0) {
+    const { at, version } = writes[count - 1]!;
+    const intervalEnd = tally.noteWrite(invoked - toTime(at), version <= versionRead);
+    count = countEarlierWrites(writes, count - 1, invoked - intervalEnd + 1);
   }
+}
+
+/** Counts the writes before `instant` among the first `max`. Few are later, so it searches from the end. */
+function countEarlierWrites(
+  writes: readonly AcknowledgedWrite[],
+  max: number,
+  instant: number,
+): number {
+  let count = max;
+  for (let step = 1; step > 0;) {
+    const isLater = count >= step && writes[count - step]!.at >= instant;
+    if (isLater) count -= step;
+    step = isLater ? 2 * step : step >> 1;
+  }
+  return count;
 }

@@ -10,7 +10,7 @@ import { RateTally } from "./request-rates.ts";
 import { ServedTally } from "./requests-served.ts";
 
 /** The attempts of one class of requests: writes, strong reads or eventual reads. */
-class RequestClassTally {
+export class RequestClassTally {
   readonly outcomes = { ok: 0, fail: 0, info: 0 };
   private readonly aroundFaults: FaultLatencyTally;
   private readonly latency = new LatencyTally();

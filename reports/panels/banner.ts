@@ -63,8 +63,9 @@ export function describeRunAnswer(result: RunResult, hasTables = false): PageAns
   const [lesson, ...reasons] = describeLesson(result) ?? [];
   const unchecked = describeUncheckedInRun(result.cases);
   // The tables and notes count the checks and list the expectations.
+  const isCounted = hasTables && result.checkSummary !== undefined;
   const explainPass = () =>
-    explainVerdict(hasTables ? { ...result, checkSummary: unchecked } : result).trim();
+    explainVerdict(isCounted ? { ...result, checkSummary: unchecked } : result).trim();
   if (lesson)
     return {
       tone,

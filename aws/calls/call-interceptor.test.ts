@@ -65,3 +65,29 @@ test("a fault that cannot affect its call is not counted", async (t) => {
   ] as const)
     t.deepEqual(await trace(effect), { events: "send, 200", notes: [], applied: 0 });
 });
+
+test("the first listed fault that can affect a call applies, whichever way it selects the call", async (t) => {
+  const process: CallingProcess = {
+    name: "worker",
+    elapsed: () => 0,
+    send: async () => ({ status: 200, body: {} }),
+    wait: async () => {},
+  };
+  const request = { operation: "GetItem", position: 1, attempt: 1 };
+  const byNumber = { kind: "throttle", process: "worker", call: 2 } as const;
+  const byAddress = { kind: "lose-request", process: "worker", call: 1, request } as const;
+  const ignored = [
+    { ...byNumber, process: "other" },
+    { ...byAddress, request: { ...request, attempt: 2 } },
+    { ...byAddress, kind: "short-page", maxItems: 1 },
+  ] as const;
+  for (const faults of [
+    [byNumber, byAddress],
+    [byAddress, byNumber],
+  ] as const) {
+    const interceptor = new CallInterceptor([...ignored, ...faults]);
+    await interceptor.call(process, "PutItem", {});
+    await interceptor.call(process, "GetItem", {});
+    t.deepEqual(interceptor.appliedFaults, [{ ...faults[0], call: 2 }]);
+  }
+});

@@ -34,7 +34,7 @@ import {
   rejections,
 } from "./rejections.ts";
 import { createReverse, type Reverse, reorderPages, reorderResponse } from "./reorder.ts";
-import { formatAddress, RequestCounter } from "./request-counter.ts";
+import { formatAddress, type RequestAddress, RequestCounter } from "./request-counter.ts";
 
 /** The process that makes a call. All times are simulated milliseconds. */
 export interface CallingProcess {
@@ -75,6 +75,12 @@ export type OpenRecord = { -readonly [Field in keyof CallRecord]: CallRecord[Fie
 
 type RequestFault = Exclude<CallFault, BackgroundEffect>;
 
+interface IndexedFault {
+  readonly fault: RequestFault;
+  /** The position in the run's list of faults. */
+  readonly index: number;
+}
+
 const toResponse = ({ status, body }: ApiError): ApiResponse => ({ status, body });
 const serverError = toResponse(internalError());
 const noResponse: ApiResponse = { ...serverError, isUnanswered: true };
@@ -87,7 +93,9 @@ export class CallInterceptor {
   private readonly records: OpenRecord[] = [];
   private readonly injected: CallFault[] = [];
   private readonly counts = new Map<string, number>();
-  private readonly faults: readonly RequestFault[];
+  /** A long suite has thousands of faults, so a call must not search them all. */
+  private readonly faultsByTarget: ReadonlyMap<number | string, readonly IndexedFault[]>;
+  private readonly hasStaleTags: boolean;
   /** Exists only if a fault selects its call by `request`. Such runs have a single process. */
   private readonly requests: RequestCounter | undefined;
   private readonly orders: readonly ResponseOrder[];
@@ -100,8 +108,13 @@ export class CallInterceptor {
 
   /** @param faults lag, timed and background faults are left to the caller */
   constructor(faults: readonly ProgramFault[], { keepCalls = true } = {}) {
-    this.faults = faults.filter(isCallFault).filter((fault) => !isBackgroundEffect(fault));
-    this.requests = this.faults.some(({ request }) => request) ? new RequestCounter() : undefined;
+    const aimed = faults.filter(isCallFault).filter((fault) => !isBackgroundEffect(fault));
+    this.faultsByTarget = Map.groupBy(
+      aimed.map((fault, index) => ({ fault, index })),
+      ({ fault }) => (fault.request === undefined ? fault.call : formatAddress(fault.request)),
+    );
+    this.hasStaleTags = aimed.some(({ kind }) => kind === "stale-tags");
+    this.requests = aimed.some(({ request }) => request) ? new RequestCounter() : undefined;
     this.orders = faults.flatMap((fault) => (fault.kind === "reorder" ? [fault.of] : []));
     this.keepsCalls = keepCalls;
   }
@@ -134,15 +147,10 @@ export class CallInterceptor {
     const target = { process: name, call };
     const record: OpenRecord = { ...origin, ...target, operation, input, sentAt, notes: [] };
     if (this.keepsCalls) this.records.push(record);
-    const history = this.faults.length === 0 ? undefined : this.updateHistory(record);
+    const history = this.faultsByTarget.size === 0 ? undefined : this.updateHistory(record);
     const address = this.requests?.identify(record);
-    const isTarget = (each: CallFault): boolean =>
-      each.request === undefined
-        ? each.call === call
-        : address !== undefined && formatAddress(each.request) === formatAddress(address);
-    const fault = this.faults.find(
-      (each) =>
-        each.process === name && isTarget(each) && canAffect(each, record, process, history!),
+    const fault = this.listAimedFaults(call, address).find(
+      (each) => each.process === name && canAffect(each, record, process, history!),
     );
     if (fault !== undefined) this.injected.push(fault.request ? { ...fault, call } : fault);
     const wrappedProcess = this.withStaleTags(withOrders(process, this.orders), fault);
@@ -162,6 +170,14 @@ export class CallInterceptor {
     return reorderResponse("GetRecords", { status: 200, body }, reverse).body;
   }
 
+  /** Lists the faults that select a call by its number or its address, in their given order. */
+  private listAimedFaults(call: number, address: RequestAddress | undefined): RequestFault[] {
+    return (address === undefined ? [call] : [call, formatAddress(address)])
+      .flatMap((target) => this.faultsByTarget.get(target) ?? [])
+      .sort((one, other) => one.index - other.index)
+      .map(({ fault }) => fault);
+  }
+
   private updateHistory(record: CallRecord): CallHistory {
     const token = getRequestToken(record);
     const repeatsToken = this.tokens.has(token);
@@ -170,7 +186,7 @@ export class CallInterceptor {
   }
 
   private withStaleTags(process: CallingProcess, fault: CallFault | undefined): CallingProcess {
-    if (!this.faults.some(({ kind }) => kind === "stale-tags")) return process;
+    if (!this.hasStaleTags) return process;
     const send: CallingProcess["send"] = async (operation, input, ...rest) => {
       if (fault?.kind === "stale-tags") return this.previousTags.get(process.name)!;
       if (changesTags.test(operation))

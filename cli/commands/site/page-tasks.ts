@@ -75,7 +75,8 @@ async function writeReport(
   const { folder, seed } = tasks;
   const scratch = scratchFile();
   try {
-    const options = { seed, mode: "fast", record: true, scratch } as const;
+    // No page shows the hash of the roles' states, which is slow for large tables.
+    const options = { seed, mode: "fast", record: true, hashStates: false, scratch } as const;
     const found = await findScenario(io, scenario);
     const { recording } = runScenario(found, { ...options, testsCauses: "shown" });
     const html = renderReport(

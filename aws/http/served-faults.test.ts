@@ -25,6 +25,19 @@ test("a call is served during an outage of the caller's zone, and after it", asy
   t.is((await server.scan("old")).length, 1);
 });
 
+test("a router that restarts learns the routes of a new table again", async (t) => {
+  const server = await serve(t);
+  await server.send("CreateTable", defineTable("new"));
+  await server.put("new", "a");
+  for (const zone of ["a", "b", "c"])
+    await server.inject({ kind: "crash", machine: `router-${zone}-1` });
+  await server.skip("10s");
+  // The load balancer's first request uses a connection from before the crash.
+  await t.throwsAsync(server.put("new", "b"), { message: /InternalServerError/ });
+  await server.put("new", "b");
+  t.is((await server.scan("new")).length, 2);
+});
+
 test("a fault that stops the caller's machine is rejected", async (t) => {
   const server = await serve(t);
   await t.throwsAsync(server.inject({ kind: "crash", machine: "outside" }), {

@@ -60,6 +60,18 @@ export interface ServedRegion extends Omit<ApiBackend, "onError"> {
  */
 const localNetwork = { withinZone: constant(us(2)), acrossZones: constant(us(2)), bandwidth: 1e12 };
 
+/**
+ * Clients of that network see no latency, so simulating CPU queues and background route lookups
+ * would only cost time.
+ */
+const localRequestPath = {
+  loadBalancerCpuTime: us(0),
+  routerCpuTime: us(0),
+  admissionCpuTime: us(0),
+  routeCacheRefresh: "on-miss",
+  routeCacheMissRate: 0,
+} as const;
+
 const callerProcess = "outside";
 /** Random faults are generated for one interval of this length at a time. */
 const faultInterval = minutes(2);
@@ -70,13 +82,14 @@ export async function openServedRegion(options: ServedOptions): Promise<ServedRe
   const startedAt = realNow();
   const store = folder === undefined ? undefined : openTableStore(folder, options.warn);
   const { account, specs } = await createInitialTables(tables, startTime, { calm, seed, leniency });
+  const isLocal = calm && !delaysResponses;
   const regionOptions: RegionOptions = {
     seed,
     startTime,
     processes: [callerProcess],
-    system: { tables: specs, ...toServerSettings({ lag, calm }) },
+    system: { tables: specs, ...toServerSettings({ lag, calm }), ...(isLocal && localRequestPath) },
     calm,
-    ...(calm && !delaysResponses && { network: localNetwork }),
+    ...(isLocal && { network: localNetwork }),
   };
   const region = store?.restore(account, regionOptions) ?? openRegion(regionOptions);
   for (const { faults = [] } of script) validateTargets(region, faults);

@@ -6,11 +6,11 @@ import { isAllowed } from "./origin-check.ts";
 import { serveApi } from "./serve-api.ts";
 
 /** Starts a test server that echoes each request. */
-async function start(t: ExecutionContext): Promise<number> {
+async function start(t: ExecutionContext, pick = (count: number) => count - 1): Promise<number> {
   const server = await serveApi(
     {
       call: async (operation, input) => ({ status: 200, body: { operation, input } }),
-      pick: (count) => count - 1,
+      pick,
       control: async (method, path) => (path === "/clock" ? { method } : undefined),
       onError: (error) => t.fail(String(error)),
     },
@@ -66,6 +66,12 @@ test("a response includes the headers that SDKs check", async (t) => {
   t.regex((await ask(port, undefined)).text, /^healthy: /);
   t.is((await ask(port, undefined, {}, "/_quorate/clock")).text, '{\n  "method": "GET"\n}\n');
   t.is((await ask(port, undefined, {}, "/_quorate/clocks")).status, 404);
+});
+
+test("a request ID starts with two random numbers of five digits in base 36", async (t) => {
+  const numbers = [36 + 10, 36 ** 5 - 2];
+  const { headers } = await ask(await start(t, () => numbers.shift()!), "{}", api);
+  t.is(headers["x-amzn-requestid"], "0001AZZZZY0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ012345");
 });
 
 test("a request from a web page with a foreign origin is rejected", async (t) => {

@@ -79,8 +79,8 @@ async function handleRequest(
   if (method !== "POST" || !headers["content-type"]?.startsWith("application/x-amz-json-1.0")) {
     return sendText(response, 404, "<UnknownOperationException/>\n");
   }
-  const [, operation = ""] =
-    /^DynamoDB(?:Streams)?_20120810\.(\w+)$/.exec(String(headers["x-amz-target"])) ?? [];
+  const operation =
+    /^DynamoDB(?:Streams)?_20120810\.(\w+)$/.exec(String(headers["x-amz-target"]))?.[1] ?? "";
   const input = tryParseJson(body.toString());
   if (input === undefined) return sendJson(backend, response, 400, malformed);
   const {
@@ -186,12 +186,17 @@ function sendJson(
 }
 
 const idCharacters = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ";
+const idSuffix = "".padEnd(42, idCharacters);
 
 /** Generates an ID in AWS's format: 52 characters from 0-9 and A-Z, of which 10 are random. */
 function requestId({ pick }: ApiBackend): string {
-  const half = (): string =>
-    pick(36 ** 5)
-      .toString(36)
-      .padStart(5, "0");
-  return `${half()}${half()}`.toUpperCase().padEnd(52, idCharacters);
+  return formatBase36(pick(36 ** 5)) + formatBase36(pick(36 ** 5)) + idSuffix;
+}
+
+/** Returns five digits. `toString(36)` and `toUpperCase` are several times slower. */
+function formatBase36(number: number): string {
+  let digits = "";
+  for (let rest = number; digits.length < 5; rest = Math.floor(rest / 36))
+    digits = idCharacters[rest % 36] + digits;
+  return digits;
 }

@@ -112,7 +112,7 @@ export class RunTimeTables {
 
   /** Sends the next command, or resends an unacknowledged one. Call this between events. */
   sendPendingCommand(now: SimTime): void {
-    const [first] = this.unacknowledged;
+    const first = this.unacknowledged[0];
     if (first === undefined) return;
     if (this.lastSentAt !== undefined && between(this.lastSentAt, now) < resendInterval) return;
     this.lastSentAt = now;

@@ -19,7 +19,8 @@ export function checkParameterMix(
 ): void {
   const filterPresent = (names: readonly string[]): readonly string[] =>
     names.filter((name) => (request as Request)[name] !== undefined);
-  const [used, usedLegacy] = [filterPresent(expressions), filterPresent(legacy)];
+  const used = filterPresent(expressions);
+  const usedLegacy = filterPresent(legacy);
   if (used.length > 0 && usedLegacy.length > 0) {
     throw invalid(
       `Can not use both expression and non-expression parameters in the same request: Non-expression parameters: {${usedLegacy.join(", ")}} Expression parameters: {${used.join(", ")}}`,
@@ -29,8 +30,9 @@ export function checkParameterMix(
   if (names !== undefined && used.length === 0) {
     throw invalid("ExpressionAttributeNames can only be specified when using expressions");
   }
+  if (values === undefined) return;
   const withValues = expressions.filter((name) => name !== "ProjectionExpression");
-  if (values === undefined || filterPresent(withValues).length > 0) return;
+  if (filterPresent(withValues).length > 0) return;
   const verb = withValues.length > 1 ? "are" : "is";
   throw invalid(
     `ExpressionAttributeValues can only be specified when using expressions: ${withValues.join(" and ")} ${verb} null`,

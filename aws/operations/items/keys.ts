@@ -30,7 +30,8 @@ export function locateItem(table: Table, item: Document): ItemLocation {
   for (const { AttributeName: name, KeyType } of table.keys) {
     const value = getAttribute(item, name);
     if (value === undefined) throw invalidValue(`Missing the key ${name} in the item`);
-    const [expected, actual] = [getDeclaredType(table, name), getValueType(value)];
+    const expected = getDeclaredType(table, name);
+    const actual = getValueType(value);
     if (actual !== expected) {
       throw invalidValue(`Type mismatch for key ${name} expected: ${expected} actual: ${actual}`);
     }
@@ -54,8 +55,9 @@ export function locateKey(table: Table, key: Document): ItemLocation {
 
 function encodeLocation(table: Table, item: Document): ItemLocation {
   const name = getTableKey(table);
-  const [hash, range] = table.keys;
-  const key = encodeKeyAttribute(getAttribute(item, hash!.AttributeName)!);
+  const hash = table.keys[0]!;
+  const range = table.keys[1];
+  const key = encodeKeyAttribute(getAttribute(item, hash.AttributeName)!);
   if (range === undefined) return { table: name, key };
   return { table: name, key, sort: encodeKeyAttribute(getAttribute(item, range.AttributeName)!) };
 }

@@ -14,8 +14,8 @@ type Json = Readonly<Record<string, unknown>>;
 const maxViolations = 10;
 
 export function validateConstraints(shape: Members, request: Json): void {
-  for (const [name, { presence }] of shape.memberEntries) {
-    if (presence !== "required-by-name" || request[name] !== undefined) continue;
+  for (const { name, shape: member } of shape.memberEntries) {
+    if (member.presence !== "required-by-name" || request[name] !== undefined) continue;
     throw invalid(`The parameter '${name}' is required but was not present in the request`);
   }
   const violations: string[] = [];
@@ -48,7 +48,7 @@ function checkMembers(
   parent: Path,
   violations: string[],
 ): void {
-  for (const [name, shape] of memberEntries) {
+  for (const { name, shape } of memberEntries) {
     const sent = value[name];
     // Skip absent optional members, which are the majority in most requests.
     if (sent !== undefined || shape.presence === "required")
@@ -108,7 +108,7 @@ function check(
 
 /** If any constraint is violated, lists all of them, as AWS does for map keys and values. */
 function describeIfViolated(limits: Limits | undefined, value: unknown): string | undefined {
-  if (limits === undefined || [...listViolations(limits, value)].length === 0) return undefined;
+  if (limits === undefined || listViolations(limits, value).length === 0) return undefined;
   const { min, max, pattern } = limits;
   return [
     ...(max === undefined ? [] : [`Member must have length less than or equal to ${max}`]),
@@ -119,23 +119,25 @@ function describeIfViolated(limits: Limits | undefined, value: unknown): string 
   ].join(", ");
 }
 
-function* listViolations(limits: Limits | undefined, value: unknown): Generator<string> {
-  if (limits === undefined || (limits.acceptsTableArn && isTableArn(value))) return;
+function listViolations(limits: Limits | undefined, value: unknown): readonly string[] {
+  if (limits === undefined || (limits.acceptsTableArn && isTableArn(value))) return [];
+  const violations: string[] = [];
   const { min = Number.NEGATIVE_INFINITY, max = Number.POSITIVE_INFINITY } = limits;
-  const [size, quantity] =
-    typeof value === "number" ? [value, "value"] : [getLength(value), "length"];
+  const size = typeof value === "number" ? value : getLength(value);
+  const quantity = typeof value === "number" ? "value" : "length";
   if (limits.values !== undefined && !limits.values.includes(value as string)) {
-    yield `Member must satisfy enum value set: [${limits.values.join(", ")}]`;
+    violations.push(`Member must satisfy enum value set: [${limits.values.join(", ")}]`);
   }
   if (
     limits.pattern !== undefined &&
     size >= min &&
     !compilePattern(limits.pattern).test(String(value))
   ) {
-    yield `Member must satisfy regular expression pattern: ${limits.pattern}`;
+    violations.push(`Member must satisfy regular expression pattern: ${limits.pattern}`);
   }
-  if (size < min) yield `Member must have ${quantity} greater than or equal to ${min}`;
-  if (size > max) yield `Member must have ${quantity} less than or equal to ${max}`;
+  if (size < min) violations.push(`Member must have ${quantity} greater than or equal to ${min}`);
+  if (size > max) violations.push(`Member must have ${quantity} less than or equal to ${max}`);
+  return violations;
 }
 
 const getLength = (value: unknown): number =>

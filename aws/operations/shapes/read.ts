@@ -39,7 +39,7 @@ function readMembers({ memberEntries, name }: Members, json: unknown): Json {
   if (!isRecord(json))
     throw collectionTypeError(json, `class com.amazonaws.dynamodb.v20120810.${name}`);
   const parsed: Record<string, unknown> = {};
-  for (const [member, shape] of memberEntries) {
+  for (const { name: member, shape } of memberEntries) {
     if (!Object.hasOwn(json, member)) continue;
     const memberValue = json[member];
     if (isPresent(memberValue)) parsed[member] = read(shape, memberValue);

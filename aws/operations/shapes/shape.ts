@@ -43,7 +43,7 @@ export interface Members {
   readonly name: string;
   readonly members: Readonly<Record<string, AnyShape>>;
   /** The entries of `members`, computed once instead of for every request. */
-  readonly memberEntries: readonly (readonly [name: string, shape: AnyShape])[];
+  readonly memberEntries: readonly { readonly name: string; readonly shape: AnyShape }[];
 }
 
 export type AnyShape = (LeafShape | ListOf | MapOf | Members) & {
@@ -108,7 +108,7 @@ export const members = <const All extends Readonly<Record<string, AnyShape>>>(
   kind: "members",
   name,
   members: memberShapes,
-  memberEntries: Object.entries(memberShapes),
+  memberEntries: Object.entries(memberShapes).map(([name, shape]) => ({ name, shape })),
 });
 
 export const required = <Value>(shape: Shape<Value>): RequiredShape<Value> => ({

@@ -22,15 +22,35 @@ const reportHook = `process.on("message", () => {
   process.send((user + system) / 1000);
 })`;
 
+type ServerName = keyof typeof servers;
+
 const connections = 8;
 const defaultCalls = 10_000;
+/** The servers take turns, so that a change in the machine's load affects all of them alike. */
+const turns = 10;
 
-interface ServerUsage {
-  /** The CPU milliseconds until the first response. */
-  readonly startup: number;
-  /** Calls per CPU second of the server. */
-  readonly puts: number;
-  readonly gets: number;
+const note = { S: "x".repeat(200) };
+const put = {
+  operation: "PutItem",
+  toInput: (id: object) => ({ Item: { id, total: { N: "42" }, note } }),
+};
+const get = { operation: "GetItem", toInput: (id: object) => ({ Key: { id } }) };
+
+/** The first two phases include compiling the server's code. The others use new items. */
+const phases = [
+  { name: "puts", round: 0, ...put },
+  { name: "gets", round: 0, ...get },
+  { name: "puts, warm", round: 1, ...put },
+  { name: "gets, warm", round: 1, ...get },
+];
+type Phase = (typeof phases)[number];
+
+interface Server {
+  readonly name: ServerName;
+  /** The CPU milliseconds of `startup`, and the calls per CPU second of each phase. */
+  readonly figures: Map<string, number>;
+  send(operation: string, input: object): Promise<string>;
+  readCpuMs(): Promise<number>;
 }
 
 export const serve: Benchmark = {
@@ -38,76 +58,93 @@ export const serve: Benchmark = {
   about: "startup, puts and gets of the HTTP server, beside dynalite",
   async run(effort) {
     const { repetitions } = effort;
-    const rounds: Record<keyof typeof servers, ServerUsage>[] = [];
-    const calls = scaled(defaultCalls, effort);
-    while (rounds.length < repetitions) {
-      rounds.push({
-        calm: await measureServer(servers.calm, calls),
-        dynalite: await measureServer(servers.dynalite, calls),
-        standard: await measureServer(servers.standard, calls),
-      });
-    }
-    const compare = (server: "calm" | "standard", metric: keyof ServerUsage): BenchmarkResult => {
-      const values = rounds.map((round) => round[server][metric]);
-      const baselines = rounds.map((round) => round.dynalite[metric]);
-      const isStartup = metric === "startup";
+    const measured: Server[] = [];
+    for (let count = 0; count < repetitions; count += 1)
+      measured.push(...(await measureServers(scaled(defaultCalls / turns, effort))));
+    const listValues = (server: ServerName, figure: string): number[] =>
+      measured.filter(({ name }) => name === server).map(({ figures }) => figures.get(figure)!);
+    const compare = (server: ServerName, figure: string): BenchmarkResult => {
+      const values = listValues(server, figure);
+      const isStartup = figure === "startup";
       return {
-        name: `${server === "calm" ? "serve --calm" : "serve"}: ${metric}`,
+        name: `${server === "calm" ? "serve --calm" : "serve"}: ${figure}`,
         value: median(values),
         unit: isStartup ? "ms of CPU time" : "calls per CPU second",
-        ratio: medianRatio(values, baselines),
+        ratio: medianRatio(values, listValues("dynalite", figure)),
         ratioTo: "dynalite",
         goal: isStartup ? { of: "ratio", atMost: 2 } : { of: "ratio", atLeast: 1 },
         repetitions,
       };
     };
     return (["calm", "standard"] as const).flatMap((server) =>
-      (["startup", "puts", "gets"] as const).map((metric) => compare(server, metric)),
+      ["startup", ...phases.map(({ name }) => name)].map((figure) => compare(server, figure)),
     );
   },
 };
 
-async function measureServer(args: readonly string[], calls: number): Promise<ServerUsage> {
+async function measureServers(callsPerTurn: number): Promise<readonly Server[]> {
+  using cleanup = new DisposableStack();
+  const started: Server[] = [];
+  for (const name of Object.keys(servers) as ServerName[])
+    started.push(await startServer(name, cleanup));
+  await Promise.all(started.map(createTable));
+  const readCpuTimes = () => Promise.all(started.map((server) => server.readCpuMs()));
+  for (const phase of phases) {
+    // A server's time between its turns counts too, because it compiles code in the background.
+    const before = await readCpuTimes();
+    for (let turn = 0; turn < turns; turn += 1) {
+      const firstId = (phase.round * turns + turn) * callsPerTurn;
+      for (const server of started) await sendCalls(server, phase, firstId, callsPerTurn);
+    }
+    const after = await readCpuTimes();
+    for (const [at, { figures }] of started.entries())
+      figures.set(phase.name, (1_000 * turns * callsPerTurn) / (after[at]! - before[at]!));
+  }
+  return started;
+}
+
+async function startServer(name: ServerName, cleanup: DisposableStack): Promise<Server> {
   const port = await findFreePort();
   const hook = `data:text/javascript,${encodeURIComponent(reportHook)}`;
-  const child = spawn(process.execPath, ["--import", hook, ...args, "--port", `${port}`], {
+  const child = spawn(process.execPath, ["--import", hook, ...servers[name], "--port", `${port}`], {
     stdio: ["ignore", "pipe", "inherit", "ipc"],
   });
+  cleanup.defer(() => child.kill("SIGKILL"));
   const agent = new Agent({ keepAlive: true });
+  cleanup.defer(() => agent.destroy());
   const send = (operation: string, input: object) => post(agent, port, operation, input);
   const readCpuMs = async (): Promise<number> => {
     child.send("report");
     return (await once(child, "message"))[0] as number;
   };
-  const measureRate = async (operation: string, input: (id: object) => object): Promise<number> => {
-    const before = await readCpuMs();
-    let sent = 0;
-    const client = async (): Promise<void> => {
-      while (sent < calls) {
-        sent += 1;
-        await send(operation, { TableName: "orders", ...input({ S: `order-${sent}` }) });
-      }
-    };
-    await Promise.all(Array.from({ length: connections }, client));
-    return (1_000 * calls) / ((await readCpuMs()) - before);
+  await Promise.race([
+    once(child.stdout!, "data"),
+    once(child, "exit").then(() => Promise.reject(new Error(`the server "${name}" did not start`))),
+  ]);
+  await send("ListTables", {});
+  return { name, send, readCpuMs, figures: new Map([["startup", await readCpuMs()]]) };
+}
+
+async function createTable({ send }: Server): Promise<void> {
+  await send("CreateTable", table);
+  while (!(await send("DescribeTable", table)).includes('"TableStatus":"ACTIVE"'))
+    await new Promise((resolve) => setTimeout(resolve, 100));
+}
+
+async function sendCalls(
+  { send }: Server,
+  { operation, toInput }: Phase,
+  firstId: number,
+  count: number,
+): Promise<void> {
+  let sent = 0;
+  const runClient = async (): Promise<void> => {
+    while (sent < count) {
+      sent += 1;
+      await send(operation, { TableName: "orders", ...toInput({ S: `order-${firstId + sent}` }) });
+    }
   };
-  try {
-    await Promise.race([
-      once(child.stdout!, "data"),
-      once(child, "exit").then(() => Promise.reject(new Error(`${args[0]} did not start`))),
-    ]);
-    await send("ListTables", {});
-    const startup = await readCpuMs();
-    await send("CreateTable", table);
-    while (!(await send("DescribeTable", table)).includes('"TableStatus":"ACTIVE"'))
-      await new Promise((resolve) => setTimeout(resolve, 100));
-    const note = { S: "x".repeat(200) };
-    const puts = await measureRate("PutItem", (id) => ({ Item: { id, total: { N: "42" }, note } }));
-    return { startup, puts, gets: await measureRate("GetItem", (id) => ({ Key: { id } })) };
-  } finally {
-    agent.destroy();
-    child.kill("SIGKILL");
-  }
+  await Promise.all(Array.from({ length: connections }, runClient));
 }
 
 const table = {

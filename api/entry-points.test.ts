@@ -1,5 +1,5 @@
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import leaderCrash from "../scenarios/catalog/generated/leader-crash.generated.ts";
 import { replica } from "../sim/systems/dynamodb/replication-group/replica.ts";
 import {
@@ -89,10 +89,10 @@ test("a spread replaces a scenario's randomFaults", (t) => {
   t.is(identify(scenario({ ...defined, ...severe })), expected);
 });
 
-test("generatedScenarios requires its checks", (t) => {
+test("generatedScenarios requires its checks", async (t) => {
   const system = dynamodb();
   const scenarios = generatedScenarios({ system, checks: [linearizable] });
-  const [generated] = fc.sample(scenarios, { seed: 1, numRuns: 1 });
+  const [generated] = await fc.sample(scenarios, { seed: 1, numRuns: 1 });
   t.is(generated!.cases[0]!.expect[0]!.property, linearizable);
   t.throws(() => generatedScenarios({ system } as never), { message: /needs the option "checks"/ });
 });
@@ -199,14 +199,15 @@ test("an invariant with its own watcher counts the same steps as one from define
   ]);
 });
 
-test("the limits of generators and settings apply", (t) => {
-  const sample = (each: fc.Arbitrary<unknown>) => JSON.stringify(fc.sample(each, { seed: 1 }));
+test("the limits of generators and settings apply", async (t) => {
+  const sample = async (each: fc.Arbitrary<unknown>) =>
+    JSON.stringify(await fc.sample(each, { seed: 1 }));
   const vary = (range: object) =>
     sample(settingChanges(dynamodb(), { names: ["leaderLease"], ...range }));
-  t.not(vary({ minFactor: 3, maxFactor: 9 }), vary({}));
+  t.not(await vary({ minFactor: 3, maxFactor: 9 }), await vary({}));
   const script = (limit: object) =>
     sample(scriptedWorkloads({ clients: 1, duration: seconds(1), ...limit }));
-  t.not(script({ maxRequests: 2 }), script({}));
+  t.not(await script({ maxRequests: 2 }), await script({}));
   const text = { meaning: "", source: "" };
   const bounds = { min: ms(2), max: ms(3) };
   const { parse } = duration({ default: ms(2), ...text, ...bounds });

@@ -1,7 +1,7 @@
 /** A key that a test sets in code is used, refused by name, or named in a warning. */
 
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { loadAllScenarios } from "../cli/catalog/catalog-files.ts";
 import { coreScenarios } from "../scenarios/catalog/core-scenarios.ts";
 import leaderElection from "../scenarios/catalog/generated/leader-election.generated.ts";
@@ -33,7 +33,7 @@ for (const name of coreScenarios)
   test(`the recipe for random faults runs them in every case of ${name} [check]`, async (t) => {
     const topic = (await import(`../scenarios/catalog/generated/${name}.generated.ts`)).default;
     const schedules = q.randomFaults(topic, { intensity: 3 }).filter((it) => it.length > 0);
-    const [faults] = fc.sample(schedules, { seed: 1, numRuns: 1 });
+    const [faults] = await fc.sample(schedules, { seed: 1, numRuns: 1 });
     const { cases, verdict } = q.simulate({ ...topic, faults });
     t.not(verdict, "broken");
     t.is(cases.length, topic.cases.length);
@@ -212,14 +212,3 @@ for (const name of ["simulate", "everySeedHolds", "everyScenarioHolds"])
     t.regex(warn({ cases }), /changing .*gsiDelay had no effect/);
     t.is(warn({}), "");
   });
-
-test("a search that fast-check's time limit ended says so", (t) => {
-  const global = fc.readConfigureGlobal();
-  fc.configureGlobal({ ...global, interruptAfterTimeLimit: 500 });
-  try {
-    const search = () => q.everyScenarioHolds(fc.constant(small), { seed: 1, runs: 1e6 });
-    t.regex(listWarnings(search), /interruptAfterTimeLimit ended the search after/);
-  } finally {
-    fc.configureGlobal(global);
-  }
-});

@@ -15,7 +15,7 @@ const holds = (keys, seed) => {
   const duration = Math.ceil(10 + parseInt(keys.faults[0].at) / 1_000) + "s";
   return simulate(buildScenario({ ...keys, duration, seed })).verdict === "holds";
 };
-fc.assert(fc.property(crashes, seeds, holds), { numRuns: ${runs}, seed: 1 });`;
+await fc.assert(fc.property(crashes, seeds, holds), { numRuns: ${runs}, seed: 1 });`;
 
 /** False: two faults in a row stop writes for longer. */
 const throughShrinking = (runs: number) => `
@@ -37,7 +37,7 @@ const throughOneRun = `simulate(buildScenario({ systems: "dynamodb", duration: "
 const measure = (...input: Parameters<typeof runProperty>): number => runProperty(...input).cpuMs;
 
 function runProperty(cli: string, body: string, table?: object) {
-  const source = `import fc from "${import.meta.resolve("fast-check")}";
+  const source = `import * as fc from "${import.meta.resolve("fast-check")}";
 import { buildScenario, everyScenarioHolds, simulate } from "${new URL("../api/index.js", pathToFileURL(cli))}";
 const crashes = fc.nat(5_000).map((at) => ({
   systems: "dynamodb",

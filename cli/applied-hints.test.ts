@@ -3,7 +3,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { parse } from "yaml";
 import { isObject, type JsonObject } from "../scenarios/inputs/parsing.ts";
 import { findScenario } from "./catalog/catalog.ts";
@@ -95,8 +95,8 @@ test("--vary shows the same hint as --set", async (t) => {
 });
 
 /** Returns the word with a letter left out, one doubled, and two swapped. */
-function misspell(word: string, seed: number): readonly string[] {
-  const [at] = fc.sample(fc.nat(Math.max(0, word.length - 2)), { seed, numRuns: 1 }) as [number];
+async function misspell(word: string, seed: number): Promise<readonly string[]> {
+  const [at = 0] = await fc.sample(fc.nat(Math.max(0, word.length - 2)), { seed, numRuns: 1 });
   const [start, letter, next] = [word.slice(0, at), word.charAt(at), word.charAt(at + 1)];
   const end = word.slice(at + 2);
   return [next, letter + letter + next, next + letter]
@@ -141,7 +141,7 @@ test("the hint for a misspelled, dotted or misplaced key removes its error [slow
     if (/^\d/.test(key)) continue;
     const children = Object.entries(isObject(value) ? value : {});
     for (const [wrong, given] of [
-      ...misspell(key, seed).map((each) => [each, value] as const),
+      ...(await misspell(key, seed)).map((each) => [each, value] as const),
       ...children.map(([name, child]) => [`${key}.${name}`, child] as const),
       ...children,
     ]) {
@@ -164,8 +164,8 @@ test("the hints for a misspelled or shortened path lead to a valid one [slow]", 
   for (const [seed, [path, value]] of listValues(file).entries()) {
     if (typeof value === "object" || path.at(-1) === "name") continue;
     const [root = "", ...rest] = path[0] === "cases" ? path.slice(2) : path;
-    const roots = [root, ...misspell(root, seed)].map((each) => [each, ...rest].join("."));
-    for (const wrong of [...roots, path.at(-1)!, ...misspell(path.at(-1)!, seed)]) {
+    const roots = [root, ...(await misspell(root, seed))].map((each) => [each, ...rest].join("."));
+    for (const wrong of [...roots, path.at(-1)!, ...(await misspell(path.at(-1)!, seed))]) {
       const error = await findError("f.yaml", { [wrong]: `${value}` }, text);
       const hint = findHint(error);
       if (error !== "") hints.push(hint);
@@ -187,7 +187,7 @@ test("the hint for a misspelled flag removes its error [slow]", async (t) => {
     for (const [seed, { long }] of options.entries()) {
       // The last flag is unknown too, so that no command runs.
       const findFlagError = async (flag: string) => (await type(name, flag, "1", "--qqqq")).err;
-      const typos = misspell(long!.slice(2), seed);
+      const typos = await misspell(long!.slice(2), seed);
       const wrong = `--${typos[seed % typos.length]}`;
       const hint = findHint(await findFlagError(wrong));
       hints.push(hint);

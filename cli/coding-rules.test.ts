@@ -2,7 +2,7 @@
  * Enforces coding conventions that the linter cannot check. Each rule names what to use instead.
  */
 
-import { readdirSync, readFileSync } from "node:fs";
+import { globSync, readdirSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { fileURLToPath } from "node:url";
 import test from "ava";
@@ -137,6 +137,15 @@ test("no code searches our own notes or error messages; add a field to the note 
     "sim/kernel/check-mode/checked.ts": "errors of V8",
   };
   t.deepEqual(found.sort(compare), Object.keys(allowed));
+});
+
+test("no test passes fc.assert to t.notThrows, which ignores its promise and hides it from the linter", (t) => {
+  const found = globSync("{sim,scenarios,properties,reports,aws,api,cli,bench,scripts}/**/*.ts", {
+    cwd: root,
+  }).filter((file) =>
+    /\bt\.notThrows\(\s*(async )?\(\) =>\s*fc\s*\.assert\(/.test(readFileSync(root + file, "utf8")),
+  );
+  t.deepEqual(found, [], "use await t.notThrowsAsync(fc.assert(…))");
 });
 
 /** Comments and imports do not count, so that the limit is never a reason to cut an explanation. */

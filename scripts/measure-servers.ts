@@ -113,7 +113,7 @@ function readInput(input: string): string {
 
 async function loadCases(input: string | number): Promise<MeasuredCase[]> {
   if (typeof input === "number") {
-    const text = formatFile(generateServerFile(input));
+    const text = formatFile(await generateServerFile(input));
     console.log(`# seed ${input}\n${text}`);
     return loadFile(`seed ${input}`, text);
   }

@@ -13,7 +13,7 @@ for (const [script, title] of Object.entries({
   "package-pytest": "a boto3 project finds and replays a bug [needs pytest]",
   "package-maven": "a Maven project finds and replays a bug [needs mvn]",
   "package-runners": "an application's tests run in Jest, Vitest, AVA and node:test",
-  "package-fast-check": "properties compile and run with the oldest and newest fast-check",
+  "package-fast-check": "properties compile and run with fast-check 4 and 5, packed and linked",
   engines: "two Node versions give the same fingerprints",
   conformance: "serve passes the DynamoDB conformance suite [needs conformance-suite]",
 })) {

@@ -1,5 +1,12 @@
 /** Gives all property-based tests one seed, so that a test run is repeatable. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 
-fc.configureGlobal({ seed: Number(process.env.PROPERTY_SEED ?? 20261122) });
+const chosen = process.env.PROPERTY_SEED;
+// The library reads it too, but the programs that tests start expect the draws of seed 1.
+delete process.env.PROPERTY_SEED;
+
+fc.configureGlobal({ seed: Number(chosen ?? 20261122) });
+
+/** For tests that pass a seed of their own. */
+export const propertySeed = Number(chosen ?? 1);

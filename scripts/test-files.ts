@@ -41,7 +41,7 @@ const counts = { files: 0, rejected: 0, failed: 0 };
 const kinds = new Set<string>();
 
 for (const seed of seeds) {
-  let file = generateFile(seed);
+  let file = await generateFile(seed);
   const { rejection, failures } = await checkFile(cli, file, seed, oracles);
   counts.files += 1;
   if (rejection !== undefined) {

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import test, { type ExecutionContext } from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { listSources } from "./compile.js";
 import { root } from "./paths.js";
 import { listShards, openProgress } from "./test-shards.js";
@@ -77,8 +77,8 @@ test("every test file has a name and a folder that the tiers include", (t) => {
   );
 });
 
-test("every file is in exactly one shard, which exceeds ten minutes by less than one file", (t) => {
-  fc.assert(
+test("every file is in exactly one shard, which exceeds ten minutes by less than one file", async (t) => {
+  await fc.assert(
     fc.property(fc.array(fc.integer({ min: 1, max: 300 }), { size: "large" }), (times) => {
       const files = times.map((seconds, index) => ({ path: `${index}`, seconds }));
       const shards = listShards(files).map((shard) => shard.files);

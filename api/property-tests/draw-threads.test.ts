@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import threads from "node:worker_threads";
 import test, { type ExecutionContext } from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { setProgressOutput } from "../../scenarios/engine/testing/progress.ts";
 import { everyScenarioHolds } from "../../scenarios/property-tests/fixed-seed.test-helper.ts";
 import type { GeneratedOptions } from "../../scenarios/property-tests/generated-options.ts";

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import test, { type ExecutionContext } from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { parseHTML } from "linkedom";
 import { parse } from "yaml";
 import { checkBothLayouts, openBrowser, openPage } from "../../reports/browser.test-helper.ts";
@@ -235,7 +235,7 @@ const root = new URL("../../", import.meta.url);
 
 /** Runs a test file in its own process. Each limit becomes a property, and "exit" ends one midway. */
 async function runFile(folder: string, name: string, limits: readonly string[]) {
-  const source = `import fc from "${import.meta.resolve("fast-check")}";
+  const source = `import * as fc from "${import.meta.resolve("fast-check")}";
 import { everyScenarioHolds } from "${new URL("api/index.ts", root)}";
 for (const maxOutage of ${JSON.stringify(limits)}) {
   const faults = [{ at: "1s", pause: "leader", for: "500ms" }];

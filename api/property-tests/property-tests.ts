@@ -1,4 +1,4 @@
-/** Gives the property tests their files and threads. */
+/** Gives the property tests their files, threads and default seed. */
 
 import type { Arbitrary } from "../../properties/generators/arbitrary.ts";
 import type { SimulationResult } from "../../properties/results/run-result.ts";
@@ -26,7 +26,15 @@ export function everyScenarioHolds(
   scenarios: Arbitrary<Scenario | DrawnDescription>,
   options: GeneratedOptions = {},
 ): void {
-  testDraws(scenarios, options, { openPage, countCores, startThreads });
+  testDraws(scenarios, options, { openPage, readSeed, countCores, startThreads });
+}
+
+/** A workflow sets a variable to the empty string if its value is missing. */
+function readSeed(): number | undefined {
+  const text = process.env.PROPERTY_SEED?.trim();
+  if (!text) return undefined;
+  if (Number.isFinite(Number(text))) return Number(text);
+  throw new RangeError(`invalid PROPERTY_SEED ${JSON.stringify(text)}: expected a number`);
 }
 
 /**

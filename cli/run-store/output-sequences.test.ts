@@ -7,7 +7,8 @@ import { readFileSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import test, { type ExecutionContext } from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
+import { propertySeed } from "../../scripts/seed-properties.js";
 import { createFolder, lines } from "./output-folder.test-helper.ts";
 
 const folders = ["o", "o", "o", "o/1-all-well", "o/20261231-all-well", "o/all-well", "o/docs"];
@@ -213,13 +214,13 @@ test("no sequence of commands loses a file of the user, or a result before its r
   const seen = new Set<string>();
   const steps = fc.array(step, { minLength: 12, maxLength: 16 });
   await fc.assert(
-    fc.asyncProperty(steps, (each) => runSequence(t, each, seen)),
+    fc.property(steps, (each) => runSequence(t, each, seen)),
     {
-      seed: Number(process.env.PROPERTY_SEED ?? 1),
+      seed: propertySeed,
       numRuns: 12,
       endOnFailure: true,
-      unbiased: true,
-      includeErrorInReport: true,
+      plugins: [fc.unbiased(), fc.defaultReporter({ includeErrorInReport: true })],
+      noDefaultPlugins: true,
     },
   );
   t.deepEqual([...seen].sort(), ["backup", "interruption", "rejection", "removal"]);

@@ -5,11 +5,12 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Redis } from "ioredis";
 import { writeFailurePage } from "../../aws/failure-text/write-failure-page.ts";
 import { parseTable } from "../../aws/table-files/table-definition.ts";
 import { readMetrics } from "../../scenarios/inputs/metrics/metrics-file.ts";
+import { propertySeed } from "../../scripts/seed-properties.js";
 import { startServer, until } from "../commands/sweep/redis/server.test-helper.ts";
 import { expandPage } from "../page-text.test-helper.ts";
 import { parseUserTable } from "../tables/used-parameters.ts";
@@ -130,7 +131,7 @@ const small = "workload: { rate: 20/s, keys: 3 }\nduration: 1s\n";
 for (const [file, create] of Object.entries(formats)) {
   test(`no unused or secret value reaches an output, and the run replays: ${file} [check]`, async (t) => {
     const names = file.endsWith(".json") ? [] : ["Suffix", "Gate", "Tag", "Other"];
-    const property = fc.asyncProperty(
+    const property = fc.property(
       fc.stringMatching(/^[\w.-]{0,100}$/),
       fc.subarray(names),
       async (tail, given) => {
@@ -158,7 +159,7 @@ for (const [file, create] of Object.entries(formats)) {
       ["", names],
     ];
     await fc.assert(property, {
-      seed: Number(process.env.PROPERTY_SEED ?? 1),
+      seed: propertySeed,
       numRuns: 3,
       examples,
       endOnFailure: true,

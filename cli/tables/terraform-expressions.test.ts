@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import test from "ava";
+import { propertySeed } from "../../scripts/seed-properties.js";
 import { createTestCli } from "../commands.test-helper.ts";
 import {
   evaluateWithReader,
@@ -72,10 +73,7 @@ test("an unknown part makes only the results that depend on it unknown [slow]", 
 });
 
 test("[needs terraform] 200 generated expressions have Terraform's value, and few are unknown", (t) => {
-  const expressions = [
-    ...generateExpressions(Number(process.env.PROPERTY_SEED ?? 1), 200),
-    ...equalToFive,
-  ];
+  const expressions = [...generateExpressions(propertySeed, 200), ...equalToFive];
   const expected = evaluateWithTerraform(expressions, createTestCli(t).directory);
   const results = evaluateWithReader(expressions).map((actual, at) => ({
     expression: expressions[at],

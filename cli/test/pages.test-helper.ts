@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { ExecutionContext } from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { everyScenarioHolds } from "../../api/index.ts";
 import { writeFailurePage } from "../../aws/failure-text/write-failure-page.ts";
 import { renderSuitePage } from "../../reports/study/suite-page.ts";

@@ -1,5 +1,5 @@
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { readSchedule } from "../../sim/faults/read-schedule.ts";
 import { healedAt } from "../../sim/faults/schedule.test-helper.ts";
 import { type FaultSpec, getFaultEnd } from "../../sim/faults/schedule.ts";
@@ -42,9 +42,9 @@ test("the same seed draws the same schedule, and another seed draws a different 
   t.not(JSON.stringify(drawn(7)), JSON.stringify(drawn(8)));
 });
 
-test("every schedule is valid, sorted, heals in time and targets existing machines", (t) => {
+test("every schedule is valid, sorted, heals in time and targets existing machines", async (t) => {
   const known = { machines: world.machines.map(({ name }) => name), zones: world.zones };
-  fc.assert(
+  await fc.assert(
     fc.property(draws, ({ seed, intensity }) => {
       const schedule = drawn(seed, { intensity });
       t.deepEqual(readSchedule(JSON.parse(JSON.stringify(schedule))), schedule);
@@ -55,8 +55,8 @@ test("every schedule is valid, sorted, heals in time and targets existing machin
   );
 });
 
-test("faults have durations within their kind's range, with a gap between two of the same kind [slow]", (t) => {
-  fc.assert(
+test("faults have durations within their kind's range, with a gap between two of the same kind [slow]", async (t) => {
+  await fc.assert(
     fc.property(draws, ({ seed, intensity }) => {
       const schedule = drawn(seed, { intensity });
       for (const [index, spec] of schedule.entries()) {
@@ -75,8 +75,8 @@ test("faults have durations within their kind's range, with a gap between two of
   );
 });
 
-test("no schedule puts the last copy at risk [slow]", (t) => {
-  fc.assert(
+test("no schedule puts the last copy at risk [slow]", async (t) => {
+  await fc.assert(
     fc.property(draws, ({ seed, intensity }) => {
       t.is(findLastCopyRisk(drawn(seed, { intensity })), undefined);
     }),
@@ -112,8 +112,8 @@ test("a destructive schedule may put the last copy at risk", (t) => {
   t.true(risky.length > 20, `${risky.length} of 200`);
 });
 
-test("no two clocks diverge by more than 50 ms within a lease [slow]", (t) => {
-  fc.assert(
+test("no two clocks diverge by more than 50 ms within a lease [slow]", async (t) => {
+  await fc.assert(
     fc.property(draws, fc.boolean(), ({ seed, intensity }, onlyClocks) => {
       const options = onlyClocks ? { intensity, kinds: clockKinds } : { intensity };
       const parting = computeMaxClockDivergence(drawn(seed, options));

@@ -1,8 +1,9 @@
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { readSchedule } from "../../sim/faults/read-schedule.ts";
 import { type FaultSpec, getFaultEnd } from "../../sim/faults/schedule.ts";
 import { seconds } from "../../sim/kernel/time.ts";
+import { findCounterexample } from "./counterexample.test-helper.ts";
 import { faultDurations } from "./draw-fault.ts";
 import { computeMaxClockDivergence, findLastCopyRisk, world } from "./fault-atlas.test-helper.ts";
 import { faultSchedules } from "./fault-schedules.ts";
@@ -10,13 +11,11 @@ import { faultSchedules } from "./fault-schedules.ts";
 const schedules = faultSchedules({ ...world, duration: seconds(60), intensity: 2 });
 
 /** Returns the minimal schedule that fast-check finds for which the predicate is false. */
-function findMinimalSchedule(predicate: (schedule: FaultSpec[]) => boolean): FaultSpec[] {
-  const found = fc.check(fc.property(schedules, predicate), { numRuns: 1_000 });
-  return found.counterexample?.[0] ?? [];
-}
+const findMinimalSchedule = (predicate: (schedule: FaultSpec[]) => boolean) =>
+  findCounterexample(schedules, predicate, { numRuns: 1_000 });
 
-test("shortened schedules stay valid and satisfy the fault atlas", (t) => {
-  fc.assert(
+test("shortened schedules stay valid and satisfy the fault atlas", async (t) => {
+  await fc.assert(
     fc.property(schedules, (schedule) => {
       t.is(findLastCopyRisk(schedule), undefined);
       t.true(computeMaxClockDivergence(schedule) <= 50_000);
@@ -25,9 +24,9 @@ test("shortened schedules stay valid and satisfy the fault atlas", (t) => {
   );
 });
 
-test("a failure shrinks to the one fault that causes it, at the minimum duration for its kind", (t) => {
+test("a failure shrinks to the one fault that causes it, at the minimum duration for its kind", async (t) => {
   for (const kind of ["crash", "cut", "clock-drift"] as const) {
-    const [fault, ...more] = findMinimalSchedule((schedule) =>
+    const [fault, ...more] = await findMinimalSchedule((schedule) =>
       schedule.every((spec) => spec.kind !== kind),
     );
     t.is(fault?.kind, kind);
@@ -37,21 +36,18 @@ test("a failure shrinks to the one fault that causes it, at the minimum duration
   }
 });
 
-test("a failure that needs two concurrent faults keeps both, shortened as far as they still overlap", (t) => {
+test("a failure that needs two concurrent faults keeps both, shortened as far as they still overlap", async (t) => {
   const overlap = (schedule: readonly FaultSpec[]) => {
     const cut = schedule.find(({ kind }) => kind === "cut");
     const crash = schedule.find(({ kind }) => kind === "crash");
     if (cut === undefined || crash === undefined) return false;
     return cut.from < getFaultEnd(crash) && crash.from < getFaultEnd(cut);
   };
-  const both = findMinimalSchedule((schedule) => !overlap(schedule));
+  const both = await findMinimalSchedule((schedule) => !overlap(schedule));
   t.is(both.length, 2);
   t.true(overlap(both));
 });
 
-test("the empty schedule is the smallest", (t) => {
-  t.deepEqual(
-    findMinimalSchedule(() => false),
-    [],
-  );
+test("the empty schedule is the smallest", async (t) => {
+  t.deepEqual(await findMinimalSchedule(() => false), []);
 });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { type FaultSpec, getFaultEnd } from "../../sim/faults/schedule.ts";
 import { createStreams } from "../../sim/kernel/random/random.ts";
 import { type Duration, ms } from "../../sim/kernel/time.ts";

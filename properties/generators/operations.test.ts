@@ -1,12 +1,13 @@
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
+import { findCounterexample } from "./counterexample.test-helper.ts";
 import { type OperationClass, operations } from "./operations.ts";
 
 const sample = (classes: readonly OperationClass[], count = 50) =>
   fc.sample(operations({ classes, keys: 2 }), { numRuns: count, seed: 1 });
 
-test("generates every requested class and no other, for the requested keys", (t) => {
-  const calls = sample(["get", "putIfAbsent", "update", "delete"]);
+test("generates every requested class and no other, for the requested keys", async (t) => {
+  const calls = await sample(["get", "putIfAbsent", "update", "delete"]);
   t.deepEqual([...new Set(calls.map(({ kind }) => kind))].sort(), [
     "delete",
     "get",
@@ -21,8 +22,8 @@ test("generates every requested class and no other, for the requested keys", (t)
   }
 });
 
-test("a transaction never repeats an item, and a scan has no key", (t) => {
-  for (const call of sample(["transactWrite", "transactGet", "scan"])) {
+test("a transaction never repeats an item, and a scan has no key", async (t) => {
+  for (const call of await sample(["transactWrite", "transactGet", "scan"])) {
     t.is(call.key, "");
     if (call.kind !== "transact-write") continue;
     const keys = call.actions.map(({ key }) => key);
@@ -31,12 +32,10 @@ test("a transaction never repeats an item, and a scan has no key", (t) => {
   }
 });
 
-test("a failure shrinks to the first item", (t) => {
-  const { counterexample } = fc.check(
-    fc.property(operations({ classes: ["delete"], keys: 9 }), ({ key }) => key === ""),
-    { seed: 3 },
-  );
-  t.is(counterexample?.[0].key, "key-0");
+test("a failure shrinks to the first item", async (t) => {
+  const deletes = operations({ classes: ["delete"], keys: 9 });
+  const call = await findCounterexample(deletes, ({ key }) => key === "", { seed: 3 });
+  t.is(call.key, "key-0");
 });
 
 test("rejects an empty class list, an unknown class and zero keys", (t) => {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Call } from "../../sim/client/call.ts";
 import type { MixKind } from "../../sim/client/workload/mix.ts";
 import type { ItemKey } from "../../sim/parts/requests/item-key.ts";

@@ -1,14 +1,15 @@
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { dynamodb } from "../../scenarios/systems/dynamodb.ts";
 import { findSettingValue } from "../../sim/parts/settings/setting.ts";
+import { findCounterexample } from "./counterexample.test-helper.ts";
 import { settingChanges } from "./setting-changes.ts";
 
 const names = ["leaderLease", "maxAppendBatchSize", "eventualReadsAtLeader", "leadershipTransfer"];
 
-test("overrides are strings that the system accepts, within the scale factors", (t) => {
+test("overrides are strings that the system accepts, within the scale factors", async (t) => {
   const system = dynamodb();
-  fc.assert(
+  await fc.assert(
     fc.property(settingChanges(system, { names, minFactor: 0.5, maxFactor: 3 }), (changes) => {
       const { settings } = system.with(changes);
       const shown = (name: string) => findSettingValue(settings, name) ?? "";
@@ -20,17 +21,14 @@ test("overrides are strings that the system accepts, within the scale factors", 
   );
 });
 
-test("each setting is sometimes left unchanged, and overrides shrink to none", (t) => {
-  const drawn = fc.sample(settingChanges(dynamodb(), { names }), { numRuns: 60, seed: 1 });
+test("each setting is sometimes left unchanged, and overrides shrink to none", async (t) => {
+  const drawn = await fc.sample(settingChanges(dynamodb(), { names }), { numRuns: 60, seed: 1 });
   for (const name of names) {
     const changed = drawn.filter((changes) => name in changes).length;
     t.true(changed > 5 && changed < 55, `${name} in ${changed} of 60`);
   }
-  const { counterexample } = fc.check(
-    fc.property(settingChanges(dynamodb(), { names }), () => false),
-    { seed: 1 },
-  );
-  t.deepEqual(counterexample, [{}]);
+  const changes = settingChanges(dynamodb(), { names });
+  t.deepEqual(await findCounterexample(changes, () => false, { seed: 1 }), {});
 });
 
 test("rejects unknown settings and settings chosen from a list of words", (t) => {

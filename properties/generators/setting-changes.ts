@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { EffectiveSetting, System } from "../../sim/kernel/system.ts";
 import type { Duration } from "../../sim/kernel/time.ts";
 import { validateOptions } from "../../sim/parts/settings/options.ts";

@@ -1,13 +1,14 @@
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { scriptedWorkload } from "../../sim/client/workload/scripted-workload.ts";
 import type { RecordedWorkload } from "../../sim/client/workload/workload.ts";
 import { seconds } from "../../sim/kernel/time.ts";
+import { findCounterexample } from "./counterexample.test-helper.ts";
 import { singleItemClasses } from "./operations.ts";
 import { randomWorkloads, scriptedWorkloads } from "./workloads.ts";
 
 const written = scriptedWorkloads({ clients: 3, duration: seconds(2), maxRequests: 40 });
-const loads = fc.sample(written, { numRuns: 100, seed: 1 });
+const loads = await fc.sample(written, { numRuns: 100, seed: 1 });
 const callsOf = ({ arrivals }: RecordedWorkload) => arrivals.log.calls ?? [];
 
 test("requests are sorted by time, arrive within the duration and come from existing clients", (t) => {
@@ -35,14 +36,14 @@ test("requests often arrive close enough together to overlap", (t) => {
   t.true(close.length > 200, `${close.length} within 2 ms of the one before`);
 });
 
-test("a failure that needs one delete shrinks to that delete at time zero", (t) => {
-  const { counterexample } = fc.check(
-    fc.property(written, (load) => callsOf(load).every(({ kind }) => kind !== "delete")),
+test("a failure that needs one delete shrinks to that delete at time zero", async (t) => {
+  const load = await findCounterexample(
+    written,
+    (load) => callsOf(load).every(({ kind }) => kind !== "delete"),
     { seed: 1, numRuns: 200 },
   );
-  const [load] = counterexample ?? [];
-  t.deepEqual(load?.arrivals.log.times, [0]);
-  t.is(callsOf(load!)[0]?.kind, "delete");
+  t.deepEqual(load.arrivals.log.times, [0]);
+  t.is(callsOf(load)[0]?.kind, "delete");
 });
 
 test("explicit requests may be given in any order", (t) => {
@@ -56,8 +57,8 @@ test("explicit requests may be given in any order", (t) => {
   t.deepEqual(log.calls, [sooner!.call, later!.call]);
 });
 
-test("drawn workloads mix a subset of the classes at a rate within the bounds", (t) => {
-  const drawn = fc.sample(randomWorkloads({ perSecond: { min: 5, max: 9 } }), {
+test("drawn workloads mix a subset of the classes at a rate within the bounds", async (t) => {
+  const drawn = await fc.sample(randomWorkloads({ perSecond: { min: 5, max: 9 } }), {
     numRuns: 60,
     seed: 1,
   });

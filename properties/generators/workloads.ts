@@ -3,7 +3,7 @@
  * a run draws its requests.
  */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { poisson } from "../../sim/client/workload/arrivals.ts";
 import { zipf } from "../../sim/client/workload/keys.ts";
 import { scriptedWorkload } from "../../sim/client/workload/scripted-workload.ts";

@@ -1,5 +1,5 @@
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { computeQuantiles } from "./quantile.ts";
 
 test("an empty list has no quantiles", (t) => {
@@ -15,8 +15,8 @@ test("with fewer than 100 values, p99 is the maximum", (t) => {
   t.like(computeQuantiles([3, 9, 1]), { p50: 3, p99: 9, max: 9 });
 });
 
-test("every quantile is an observed value that the given fraction of values does not exceed", (t) => {
-  fc.assert(
+test("every quantile is an observed value that the given fraction of values does not exceed", async (t) => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(1_000), { minLength: 1, maxLength: 300 }), (values) => {
       const found = computeQuantiles(values);
       if (found === undefined) return false;

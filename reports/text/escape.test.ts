@@ -1,5 +1,5 @@
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { escapeMarkup, escapeScript, join, markup, round, trusted } from "./escape.ts";
 
 const evil = `</script><img src=x onerror="alert('1')">&amp;`;
@@ -11,8 +11,8 @@ test("markup in a value is rendered as text", (t) => {
   t.is(page.match(/"/g)?.length, 2);
 });
 
-test("an escaped value contains no character that could end a tag, an attribute or an entity [slow]", (t) => {
-  fc.assert(
+test("an escaped value contains no character that could end a tag, an attribute or an entity [slow]", async (t) => {
+  await fc.assert(
     fc.property(fc.string({ unit: "binary" }), (text) => {
       const escaped = escapeMarkup(text).replace(/&(amp|lt|gt|quot|#39);/g, "");
       return !/[&<>"']/.test(escaped);

@@ -1,4 +1,5 @@
 import test from "ava";
+import { propertySeed as firstSeed } from "../../scripts/seed-properties.js";
 import { planCapacity } from "../capacity/plan/plan.ts";
 import type { DescribedTable } from "../engine/described-table.ts";
 import { readMetrics } from "../inputs/metrics/metrics-file.ts";
@@ -7,8 +8,6 @@ import { type AdviceOptions, adviseOnCapacity } from "./advice.ts";
 import { checkDrawnAdvice } from "./drawn-advice.test-helper.ts";
 
 const advise = (options: AdviceOptions) => adviseOnCapacity({ skipsLatency: true, ...options });
-
-const firstSeed = Number(process.env.PROPERTY_SEED ?? 1);
 
 for (const seed of [firstSeed, firstSeed + 1]) {
   test(`the first recommendation for drawn case ${seed} is safe to deploy [slow]`, async (t) => {

@@ -1,6 +1,6 @@
 import { inspect } from "node:util";
 import test, { type ExecutionContext } from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { parse } from "yaml";
 import { within } from "../../properties/checks/figures/figures.ts";
 import { outageAtMost } from "../../properties/checks/histories/outage-at-most.ts";

@@ -1,5 +1,5 @@
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { defineHistoryCheck } from "../../properties/contracts/property.ts";
 import { buildScenario } from "../scenario-file/build-scenario.ts";
 import { DrawKeys } from "./draw-key.ts";

@@ -5,6 +5,7 @@
 
 import { DrawKeys } from "./draw-key.ts";
 import { type DrawSummary, isPassed, summarizeDraw } from "./draw-outcome.ts";
+import type { Draw } from "./draws.ts";
 import { runSample } from "./sample.ts";
 import { planReadBack } from "./unguaranteed-passes.ts";
 
@@ -41,20 +42,18 @@ export interface DrawThreads {
   stop(): void;
 }
 
-/** Calls `visit` with the draws of the search from its start, until that returns false. */
-type ListDraws = (visit: (value: unknown, seed: number) => boolean) => void;
-
 export class DrawPrefetch {
   /** The index of each draw's task, by its key. */
   private readonly tasks = new Map<string, number>();
   private listed = 0;
   private readonly threads: DrawThreads;
-  private readonly listDraws: ListDraws;
+  private readonly draws: Iterator<Draw>;
+  private readonly keys = new DrawKeys();
   private readonly options: Pick<DrawTask, "maxEvents" | "hasPage"> & { readonly runs: number };
 
-  constructor(threads: DrawThreads, listDraws: ListDraws, options: DrawPrefetch["options"]) {
+  constructor(threads: DrawThreads, draws: Iterator<Draw>, options: DrawPrefetch["options"]) {
     this.threads = threads;
-    this.listDraws = listDraws;
+    this.draws = draws;
     this.options = options;
   }
 
@@ -69,21 +68,23 @@ export class DrawPrefetch {
     this.threads.stop();
   }
 
-  /** fast-check can only start from the beginning, so each batch is as long as all earlier ones. */
-  private addTasks(count: number): void {
+  /** @param end the position before which the batch ends */
+  private addTasks(end: number): void {
     const { maxEvents, hasPage } = this.options;
-    const keys = new DrawKeys();
     const added: DrawTask[] = [];
-    let position = 0;
-    this.listDraws((value, seed) => {
-      const key = ++position > this.listed ? keys.identify(value, seed) : undefined;
-      if (key?.isPortable && !this.tasks.has(key.text)) {
+    try {
+      for (; this.listed < end; this.listed += 1) {
+        const next = this.draws.next();
+        if (next.done) break;
+        const { value, seed } = next.value;
+        const key = this.keys.identify(value, seed);
+        if (!key.isPortable || this.tasks.has(key.text)) continue;
         this.tasks.set(key.text, this.tasks.size);
         added.push({ value, seed, maxEvents, hasPage });
       }
-      return position < count;
-    });
-    this.listed = count;
+    } catch {
+      // The search meets the same error, unless it ends before that draw.
+    }
     if (added.length > 0) this.threads.add(added);
   }
 }

@@ -1,15 +1,13 @@
 /** Draws the values of a property with fast-check, and writes the calls that repeat them. */
 
-import fc from "fast-check";
-import { type Arbitrary, adoptArbitrary } from "../../properties/generators/arbitrary.ts";
+import * as fc from "fast-check";
+import type { Arbitrary } from "../../properties/generators/arbitrary.ts";
 import { maxEmptyPerRun } from "../engine/search-verdict.ts";
 import { shortenStack } from "../engine/testing/error-stack.ts";
 import { defaultShrinkBudget } from "../engine/testing/every-seed-holds.ts";
+import { type Draw, generateDraws } from "./draws.ts";
 import type { GeneratedOptions } from "./generated-options.ts";
 import { runSample, type Sample } from "./sample.ts";
-
-/** Seeds are not shrunk, because a small seed is no simpler than a large one. */
-const runSeeds = fc.noShrink(fc.integer({ min: 1, max: 0x7fff_ffff }));
 
 /** What it costs to build a scenario, so that the budget also limits tiny and invalid draws. */
 const eventsPerDraw = 5_000;
@@ -18,45 +16,51 @@ export const countEvents = (sample: Sample | { readonly events: number }): numbe
   eventsPerDraw +
   ("events" in sample ? sample.events : "result" in sample ? sample.result.events : 0);
 
+/** Returns the seed that the environment sets, if any. */
+export type ReadSeed = () => number | undefined;
+
+/** `fc.pre` throws an error without a message, which only fast-check's own runner handles. */
+const explainPrecondition = (error: unknown, caller: string): unknown =>
+  fc.PreconditionFailure.isFailure(error)
+    ? new RangeError(
+        `${caller} called fc.pre(), which everyScenarioHolds does not support: filter the arbitrary instead, as in scenarios.filter((scenario) => …)`,
+      )
+    : error;
+
 export class DrawSource {
   readonly options: GeneratedOptions &
     Required<Pick<GeneratedOptions, "runs" | "seed" | "path" | "checks" | "shrinkBudget">>;
   readonly hasShrinkBudget: boolean;
   /** A search ends after this many different draws, or as many repeats. */
   readonly maxDraws: number;
-  private readonly scenarios: fc.Arbitrary<unknown>;
+  private readonly scenarios: Arbitrary<unknown>;
 
-  constructor(scenarios: Arbitrary<unknown>, options: GeneratedOptions) {
+  constructor(scenarios: Arbitrary<unknown>, options: GeneratedOptions, readSeed?: ReadSeed) {
     const {
       runs = 50,
-      seed = fc.readConfigureGlobal().seed ?? 1,
+      seed = fc.readConfigureGlobal().seed ?? readSeed?.() ?? 1,
       path = "",
       checks = [],
       shrinkBudget = defaultShrinkBudget,
     } = options;
-    this.scenarios = adoptArbitrary(scenarios);
+    this.scenarios = scenarios;
     this.options = { ...options, runs, seed, path, checks, shrinkBudget };
     this.hasShrinkBudget = options.shrinkBudget !== undefined;
     this.maxDraws = (maxEmptyPerRun + 1) * runs;
   }
 
   run(value: unknown, seed: number): Sample {
-    return runSample(value, seed, this.options.checks, this.options.maxEvents);
+    const sample = runSample(value, seed, this.options.checks, this.options.maxEvents);
+    return sample.kind === "invalid"
+      ? { ...sample, error: explainPrecondition(sample.error, "a check") }
+      : sample;
   }
 
-  /** Draws from `path` on until `passes` returns false, and then shrinks unless `endOnFailure` is set. */
-  check(path: string, endOnFailure: boolean, passes: (value: unknown, seed: number) => boolean) {
-    const property = fc.property(this.scenarios, runSeeds, passes);
+  *listDraws(path = this.options.path): Generator<Draw, void> {
     try {
-      return fc.check(property, {
-        numRuns: 2 * this.maxDraws,
-        seed: this.options.seed,
-        path,
-        endOnFailure,
-      });
+      yield* generateDraws(this.scenarios, this.options.seed, path);
     } catch (error) {
-      // fast-check does not report the seed if an arbitrary throws.
-      throw shortenStack(error, [this.formatReplay()]);
+      throw shortenStack(explainPrecondition(error, "the arbitrary"), [this.formatReplay()]);
     }
   }
 

@@ -1,5 +1,5 @@
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Address, Role } from "../../sim/kernel/role.ts";
 import { createSimulation } from "../../sim/kernel/simulation.ts";
 import { ms, type SimTime, seconds } from "../../sim/kernel/time.ts";

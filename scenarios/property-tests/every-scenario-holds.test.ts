@@ -1,5 +1,5 @@
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { linearizable } from "../../properties/checks/histories/linearizable.ts";
 import { scriptedWorkload } from "../../sim/client/workload/scripted-workload.ts";
 import { crash } from "../../sim/faults/crash.ts";

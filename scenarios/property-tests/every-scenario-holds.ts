@@ -1,4 +1,3 @@
-import fc from "fast-check";
 import type { Arbitrary } from "../../properties/generators/arbitrary.ts";
 import type { ShownRun } from "../../properties/results/property-report.ts";
 import { countOf } from "../../sim/parts/text/number-text.ts";
@@ -22,7 +21,7 @@ import {
   type UnknownDraw,
 } from "./draw-outcome.ts";
 import { DrawPrefetch, type DrawThreads } from "./draw-prefetch.ts";
-import { countEvents, DrawSource } from "./draw-source.ts";
+import { countEvents, DrawSource, type ReadSeed } from "./draw-source.ts";
 import { type GeneratedOptions, validateInput } from "./generated-options.ts";
 import type { Sample } from "./sample.ts";
 import { type Failure, shrinkDraw } from "./shrink-draw.ts";
@@ -32,6 +31,7 @@ import { UnguaranteedPasses } from "./unguaranteed-passes.ts";
 /** What a property test needs from Node.js. */
 export interface PropertyHost {
   readonly openPage: OpenPage;
+  readonly readSeed?: ReadSeed;
   countCores(): number;
   startThreads(count: number): DrawThreads;
 }
@@ -45,7 +45,7 @@ export function everyScenarioHolds(
   withShortStack(() => {
     validateInput(scenarios, options);
     const write = host?.openPage(options);
-    new PropertySearch(new DrawSource(scenarios, options), host).run(write);
+    new PropertySearch(new DrawSource(scenarios, options, host?.readSeed), host).run(write);
   });
 }
 
@@ -100,34 +100,30 @@ class PropertySearch {
 
   private startPrefetch(): DrawPrefetch | undefined {
     const { source, host } = this;
-    const { jobs = 1, checks, path, runs, maxEvents } = source.options;
+    const { jobs = 1, checks, runs, maxEvents } = source.options;
     if (host === undefined || jobs === 1 || checks.length > 0) return undefined;
     const threads = Math.min(jobs, host.countCores()) - 1;
     if (threads === 0) return undefined;
-    const listDraws = (visit: (value: unknown, seed: number) => boolean) => {
-      try {
-        source.check(path, true, visit);
-      } catch {
-        // The search meets the same error, unless it ends before that draw.
-      }
-    };
     const options = { runs, maxEvents, hasPage: this.log !== undefined };
-    return new DrawPrefetch(host.startThreads(threads), listDraws, options);
+    return new DrawPrefetch(host.startThreads(threads), source.listDraws(), options);
   }
 
   /** @throws Error if no draw fails, but the runs do not show that the property holds */
   private findFailure(prefetch: DrawPrefetch | undefined): Failure | undefined {
     const { source, counts, passes, log } = this;
-    const { runs, path } = source.options;
+    const { runs } = source.options;
     const keys = new DrawKeys();
     const seen = new Set<string>();
-    let failed: Omit<Failure, "path"> | undefined;
-    let isFinished = false;
-    const found = source.check(path, true, (value, seed) => {
+    let failure: Failure | undefined;
+    for (const draw of source.listDraws()) {
+      const { value, seed } = draw;
       const position = counts.draws + counts.repeats;
       const { text: key, isPortable } = keys.identify(value, seed);
       // The draw is skipped, and not generated differently, so that a printed path stays valid.
-      if (seen.has(key)) return !(isFinished = ++counts.repeats >= source.maxDraws);
+      if (seen.has(key)) {
+        if (++counts.repeats >= source.maxDraws) break;
+        continue;
+      }
       seen.add(key);
       counts.draws += 1;
       const id = source.firstId + position;
@@ -139,21 +135,18 @@ class PropertySearch {
         const sample = passes.challenge(source.run(value, seed));
         if (isPassed(sample)) this.add(id, summarizeDraw(sample, value, log !== undefined));
         else {
-          failed = { sample, id, drawn: value, value: flatten(value) };
+          failure = { sample, id, draw, value: flatten(value) };
           counts.events += countEvents(sample);
         }
       }
-      isFinished =
-        failed !== undefined || this.totals.hasEnoughDraws(runs) || counts.draws >= source.maxDraws;
-      if (!isFinished)
-        this.progress.report(
-          () =>
-            `no failure in ${countOf(counts.draws, "draw")} (runs: ${runs})${this.adviseOnJobs(isPortable)}`,
-        );
-      return !isFinished;
-    });
+      if (failure || this.totals.hasEnoughDraws(runs) || counts.draws >= source.maxDraws) break;
+      this.progress.report(
+        () =>
+          `no failure in ${countOf(counts.draws, "draw")} (runs: ${runs})${this.adviseOnJobs(isPortable)}`,
+      );
+    }
     log?.notes.push(...this.describeCounts());
-    if (failed) return { ...failed, path: found.counterexamplePath! };
+    if (failure) return failure;
     const verdict = this.totals.decide();
     const doubt = findDoubt(verdict);
     if (doubt) {
@@ -161,11 +154,6 @@ class PropertySearch {
       if (id !== undefined) this.showFailure = () => this.showDraw("the unknown draw", id);
       throw new Error(`${doubt}\n${source.formatReplay(file)}`);
     }
-    if (found.failed && !isFinished)
-      throw new Error(fc.defaultReportMessage(found), { cause: found.errorInstance });
-    const ended = `ended the search after ${countOf(counts.draws, "draw")} (runs: ${runs})`;
-    if (found.interrupted && !isFinished)
-      this.unused.addSentences([`fast-check's interruptAfterTimeLimit ${ended}`]);
     if (counts.repeats >= source.maxDraws && verdict.runs < runs)
       this.unused.addSentences([
         `the arbitrary gave only ${countOf(counts.draws, "different run")} (runs: ${runs}): remove the seed from its scenarios, or draw more values`,
@@ -218,22 +206,19 @@ class PropertySearch {
 
   /** Runs the draw again, because the search keeps no results. */
   private showDraw(name: string, id: number): ShownRun {
-    let sample!: Sample;
-    this.source.check(this.source.toPath(id), true, (value, seed) => {
-      sample = this.source.run(value, seed);
-      return false;
-    });
+    const [draw] = this.source.listDraws(this.source.toPath(id));
+    const sample = this.source.run(draw!.value, draw!.seed);
     const longest = sample.kind === "holds" ? sample.longerRuns?.at(-1) : undefined;
     return showSample(name, this.formatDrawCall(id), { ...sample, ...longest });
   }
 
   /** The page describes the counterexample that it shows, and not the draw that led to it. */
-  private logFailure({ sample, id, drawn, path }: Failure): void {
+  private logFailure({ sample, id, draw }: Failure): void {
     const { log, counts } = this;
     if (log === undefined || sample.kind !== "broken") return;
     const { hasAddedReadBack, isLengthened, source } = sample;
     const isRepetition = hasAddedReadBack || isLengthened;
-    log.add(id, recordDraw(sample, (isRepetition && source?.data) || drawn));
+    log.add(id, recordDraw(sample, (isRepetition && source?.data) || draw.value));
     if (hasAddedReadBack)
       log.notes.push(
         "the draw passed without a guarantee, and failed when it was repeated with readBack and new keys",
@@ -242,11 +227,11 @@ class PropertySearch {
       log.notes.push(
         "the draw's result was unknown, and it failed when it was repeated with a longer workload",
       );
-    if (counts.draws > 1 && (isRepetition || path.includes(":")))
+    if (counts.draws > 1 && (isRepetition || draw.path.includes(":")))
       log.notes.push(`the tables and charts show the counterexample in place of draw ${id}`);
   }
 
-  private createError({ sample, path }: Failure): unknown {
+  private createError({ sample, draw: { path } }: Failure): unknown {
     const { source } = this;
     const call = source.formatCall(path);
     const name = `the ${path.includes(":") ? "shrunk " : ""}${sample.kind === "broken" ? "counterexample" : "draw"}`;

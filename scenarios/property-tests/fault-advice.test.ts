@@ -1,7 +1,7 @@
 /** A property whose fault never had an effect passes after the change that its error suggests. */
 
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { parse } from "yaml";
 import { everyScenarioHolds } from "./fixed-seed.test-helper.ts";
 import type { GeneratedOptions } from "./generated-options.ts";

@@ -1,5 +1,6 @@
 /** The options of `everyScenarioHolds`. */
 
+import { formatValue } from "../../properties/contracts/check-errors.ts";
 import type { Property } from "../../properties/contracts/property.ts";
 import { validateOptions } from "../../sim/parts/settings/options.ts";
 import { validateShrinkBudget } from "../engine/testing/every-seed-holds.ts";
@@ -9,8 +10,8 @@ export interface GeneratedOptions extends PropertyPageOptions {
   /** The minimum number of different runs. Default 50. */
   readonly runs?: number;
   /**
-   * The fast-check seed. Defaults to the seed of `fc.configureGlobal`, or else to 1, which makes the
-   * test deterministic.
+   * The fast-check seed. Defaults to the seed of `fc.configureGlobal`, then to the environment
+   * variable `PROPERTY_SEED`, and then to 1, which makes the test deterministic.
    */
   readonly seed?: number;
   /** The fast-check path from a failure's replay line, which jumps to the failing scenario. */
@@ -47,13 +48,19 @@ export function validateInput(scenarios: unknown, options: GeneratedOptions): vo
   };
   validateOptions("everyScenarioHolds", options, keys);
   validateShrinkBudget(options.shrinkBudget);
-  const { runs = 1, checks = [], maxEvents = 1, jobs = 1 } = options;
+  const { runs = 1, seed = 1, path = "", checks = [], maxEvents = 1, jobs = 1 } = options;
   if (typeof Object(scenarios).generate !== "function")
     throw new RangeError(
       "everyScenarioHolds() got no arbitrary: expected one such as fc.record({ … }) or fc.constant(description)",
     );
   if (!Number.isInteger(runs) || runs < 1)
     throw new RangeError(`invalid runs ${JSON.stringify(runs)}: expected a whole number above 0`);
+  if (!Number.isFinite(seed))
+    throw new RangeError(`invalid seed ${formatValue(seed)}: expected a number`);
+  if (typeof path !== "string" || !/^(\d+(:\d+)*)?$/.test(path))
+    throw new RangeError(
+      `invalid path ${formatValue(path)}: expected the path of a replay line, such as "7:12"`,
+    );
   for (const [name, value] of Object.entries({ maxEvents, jobs }))
     if (!(Number.isInteger(value) || value === Number.POSITIVE_INFINITY) || value < 1)
       throw new RangeError(

@@ -1,6 +1,7 @@
 /** Shrinks a failing draw with fast-check's shrinker, within a budget of events. */
 
 import { countEvents, type DrawSource } from "./draw-source.ts";
+import type { Draw } from "./draws.ts";
 import type { Sample } from "./sample.ts";
 import { compareValues, type FlatValue, flatten } from "./shrink-step.ts";
 import { repeatWithReadBack } from "./unguaranteed-passes.ts";
@@ -9,9 +10,8 @@ export interface Failure {
   readonly sample: Extract<Sample, { kind: "broken" | "invalid" | "over-budget" }>;
   /** The number of the draw that failed first. */
   readonly id: number;
-  readonly drawn: unknown;
+  readonly draw: Draw;
   readonly value: FlatValue;
-  readonly path: string;
 }
 
 interface Shrinking {
@@ -29,7 +29,7 @@ export function shrinkDraw(failure: Failure, shrinking: Shrinking): Failure {
   const { source, searchEvents, onRun } = shrinking;
   const { shrinkBudget } = source.options;
   // A path with several steps has been shrunk.
-  if (shrinkBudget === 0 || failure.path.includes(":")) return failure;
+  if (shrinkBudget === 0 || failure.draw.path.includes(":")) return failure;
   // Every candidate that still failed would use its whole budget.
   if (failure.sample.kind === "over-budget") return failure;
   onRun();
@@ -48,8 +48,7 @@ export function shrinkDraw(failure: Failure, shrinking: Shrinking): Failure {
 
 /**
  * Without an `allowance` of events, runs only the candidates that have fewer faults or other list
- * items. With one, tries each of the other changes once, unless it is small. A skipped candidate
- * counts as a pass, so fast-check's path stays valid.
+ * items. With one, tries each of the other changes once, unless it is small.
  */
 function followShrinker(
   { source, onRun }: Shrinking,
@@ -61,31 +60,28 @@ function followShrinker(
   const floor = budget.remaining - allowance;
   const needsReadBack = start.sample.kind === "broken" && start.sample.hasAddedReadBack;
   const tried = new Set<string>();
-  let calls = 0;
-  const passes = (drawn: unknown, seed: number): boolean => {
-    // fast-check first repeats the value at the path.
-    if (++calls === 1) return false;
-    const value = flatten(drawn);
+  const tryCandidate = (draw: Draw): Failure | undefined => {
+    const value = flatten(draw.value);
     const { kind, id } = compareValues(best.value, value);
-    if (kind === "same") return false;
+    // After a step, fast-check never offers the earlier candidates again, so they must have run.
+    if (kind === "same") return allowance > 0 ? { ...best, draw } : undefined;
     if (kind === "small" || budget.remaining <= (kind === "other" ? Math.max(0, floor) : 0))
-      return true;
-    if (tried.has(id) || (kind === "fewer-items" && allowance > 0)) return true;
+      return undefined;
+    if (tried.has(id) || (kind === "fewer-items" && allowance > 0)) return undefined;
     tried.add(id);
-    const first = source.run(drawn, seed);
+    const first = source.run(draw.value, draw.seed);
     const sample = (needsReadBack && repeatWithReadBack(first)) || first;
     budget.remaining -= countEvents(first) + (sample === first ? 0 : countEvents(sample));
     onRun();
     // An unknown run is not a smaller failure.
-    if (sample.kind !== best.sample.kind) return true;
-    best = { ...best, sample: sample as Failure["sample"], drawn, value };
-    return false;
+    if (sample.kind !== best.sample.kind) return undefined;
+    return { ...best, sample: sample as Failure["sample"], draw, value };
   };
+  const findSmaller = () => best.draw.shrink().map(tryCandidate).find(Boolean);
   try {
-    const { counterexamplePath } = source.check(start.path, false, passes);
-    return counterexamplePath === null ? start : { ...best, path: counterexamplePath };
+    for (let smaller = findSmaller(); smaller; smaller = findSmaller()) best = smaller;
   } catch {
     // The caller's arbitrary threw for a smaller value, which must not lose the failure.
-    return start;
   }
+  return best;
 }

@@ -1,5 +1,5 @@
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { defineHistoryCheck } from "../../properties/contracts/property.ts";
 import { CheckFailure } from "../engine/testing/check-failure.ts";
 import { setProgressOutput } from "../engine/testing/progress.ts";
@@ -64,6 +64,25 @@ test("shrinking removes faults in few runs, and its path replays the result [slo
   t.is(replayed.error.message, shrunk.error.message);
   t.is(replayed.runs, 1);
 });
+
+for (const [name, lengths] of Object.entries({
+  integer: fc.integer({ min: 100, max: 20_000 }).map((count) => count / 1_000),
+  double: fc.double({ min: 0.1, max: 20, noNaN: true }),
+}))
+  test(`a rounded ${name} shrinks to about the smallest failing value [slow]`, (t) => {
+    const scenarios = lengths.map((length) => ({
+      systems: "dynamodb",
+      workload: { rate: 20, writes: 1, keys: 5 },
+      faults: [{ at: "1s", pause: "leader", for: `${length.toFixed(1)}s` }],
+      expect: { maxOutage: "1200ms" },
+    }));
+    for (const seed of [1, 2, 3]) {
+      const { message } = t.throws(() =>
+        everyScenarioHolds(scenarios, { seed, shrinkBudget: 5e6 }),
+      );
+      t.regex(message, /pause: leader, for: 1\.[1-4]s/);
+    }
+  });
 
 test("a given budget limits the events of shrinking", (t) => {
   t.is(shrinkPauses({ shrinkBudget: 1 }).runs, shrinkPauses({ shrinkBudget: 0 }).runs + 1);

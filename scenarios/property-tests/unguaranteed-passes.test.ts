@@ -1,5 +1,5 @@
 import test, { type ExecutionContext } from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { parse } from "yaml";
 import { CheckFailure } from "../engine/testing/check-failure.ts";
 import { simulate } from "../engine/testing/simulate.ts";

@@ -1,5 +1,5 @@
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { parse } from "yaml";
 import { kindAliases } from "../../sim/faults/timeline-entry.ts";
 import { seconds } from "../../sim/kernel/time.ts";
@@ -184,7 +184,7 @@ test("fc.assert prints its counterexample as a file with the seed", async (t) =>
     failed = result;
     return result.verdict === "holds";
   });
-  const { message } = t.throws(() => fc.assert(property, { seed: 1 }));
+  const { message } = await t.throwsAsync(async () => fc.assert(property, { seed: 1 }));
   const file = await parseScenario(findFile(message));
   t.like(simulate(file), { verdict: "broken", fingerprint: failed.fingerprint });
   t.not(simulate(file, { seed: 1 }).fingerprint, failed.fingerprint);

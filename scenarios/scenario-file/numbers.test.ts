@@ -1,7 +1,8 @@
 import { inspect } from "node:util";
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { getSettingValues } from "../../properties/contracts/system-checks.ts";
+import { propertySeed as seed } from "../../scripts/seed-properties.js";
 import { readSchedule } from "../../sim/faults/read-schedule.ts";
 import { findSettingValue, share } from "../../sim/parts/settings/setting.ts";
 import { parseDistribution } from "../../sim/parts/text/distribution-text.ts";
@@ -21,8 +22,6 @@ import {
   type NumericKey,
 } from "./numeric-keys.test-helper.ts";
 import { parseScenario } from "./scenario-file.ts";
-
-const seed = Number(process.env.PROPERTY_SEED ?? 1);
 
 const build = (keys: object) =>
   buildScenario({ systems: "dynamodb", duration: "2s", workload: { rate: 5, keys: 3 }, ...keys });
@@ -61,7 +60,7 @@ for (const group of ["the schema", ...databases]) {
     t.true(keys.length > 15);
     const errors: unknown[] = [];
     for (const [index, key] of keys.entries()) {
-      const drawn = fc.sample(drawNumber(key), { seed: seed + index, numRuns: 1 });
+      const drawn = await fc.sample(drawNumber(key), { seed: seed + index, numRuns: 1 });
       for (const number of [key.min ?? 0, key.max ?? 1, ...drawn]) {
         try {
           buildWith(key, number);
@@ -77,7 +76,7 @@ for (const group of ["the schema", ...databases]) {
     const draws = fc
       .constantFrom(...(await listKeys()))
       .chain((key) => fc.tuple(fc.constant(key), drawNumber(key)));
-    const property = fc.asyncProperty(fc.noBias(draws), async ([key, number]) => {
+    const property = fc.property(fc.noBias(draws), async ([key, number]) => {
       const built = buildWith(key, number);
       fc.pre(built !== undefined);
       const file = await parseScenario(fc.stringify(built));
@@ -192,7 +191,7 @@ test("a default also fits in a comparison with a system that the file does not l
 
 const awkwardNumbers = [1e-7, 0.1 + 0.2, 1 / 3, Number.MIN_VALUE];
 
-test("a rate reaches the workload unchanged, also in a ramp or a phase", (t) => {
+test("a rate reaches the workload unchanged, also in a ramp or a phase", async (t) => {
   const rate = fc.double({ min: Number.MIN_VALUE, max: 10_000, noNaN: true });
   const property = fc.property(rate, rate, (from, to) => {
     const phases = readRate(`${from}/s:${0.1 + 0.2}s,${from}..${to}/s`);
@@ -202,15 +201,15 @@ test("a rate reaches the workload unchanged, also in a ramp or a phase", (t) => 
     ]);
     t.like(build({ workload: { rate: from } }).workload, { arrivals: { perSecond: from } });
   });
-  fc.assert(property, { seed, numRuns: 12, examples: awkwardNumbers.map((it) => [it, it]) });
+  await fc.assert(property, { seed, numRuns: 12, examples: awkwardNumbers.map((it) => [it, it]) });
 });
 
-test("a setting receives a number unchanged, or states its limit", (t) => {
+test("a setting receives a number unchanged, or states its limit", async (t) => {
   const about = { meaning: "", source: "" };
   const property = fc.property(fc.double({ min: 0, max: 1, noNaN: true }), (value) => {
     t.deepEqual(share({ ...about, default: 0 }).parse(`${value}`), { value });
   });
-  fc.assert(property, { seed, examples: awkwardNumbers.map((it) => [it]) });
+  await fc.assert(property, { seed, examples: awkwardNumbers.map((it) => [it]) });
   for (const shape of [1 + 1e-7, 1e21])
     t.like(parseDistribution(`1e+3us + pareto 1ms shape ${shape}`), { by: 1_000, of: { shape } });
   for (const settings of [{ leaderLease: `${1e21}s` }, { nodeCores: 1e21 }])
@@ -223,7 +222,7 @@ test("a run waits for the messages that a very slow link has delayed [slow]", (t
 });
 
 for (const systems of databases) {
-  test(`overlapping faults at any times run on ${systems} [slow]`, (t) => {
+  test(`overlapping faults at any times run on ${systems} [slow]`, async (t) => {
     const time = fc
       .oneof(fc.constantFrom(0, 1e-6, 1), fc.double({ min: 0.01, max: 1, noNaN: true }))
       .map((seconds) => `${seconds}s`);
@@ -256,7 +255,7 @@ for (const systems of databases) {
       { at: 0, crash: "leader:key-0" },
     ];
     const afterAllCrashed = roles.map((crash) => ({ at: "1s", crash }));
-    t.notThrows(() =>
+    await t.notThrowsAsync(
       fc.assert(property, { seed, numRuns: 8, examples: [[[...atStart, ...afterAllCrashed]]] }),
     );
   });

@@ -134,7 +134,8 @@ test("what real servers cannot apply is rejected by name", async (t) => {
 
 test("real servers can apply every generated file [slow]", async (t) => {
   const systems = new Set();
-  for (let seed = 1; seed <= 60; seed++) systems.add((await plan(generateServerFile(seed))).system);
+  for (let seed = 1; seed <= 60; seed++)
+    systems.add((await plan(await generateServerFile(seed))).system);
   t.deepEqual([...systems].sort(), ["mongodb", "postgres"]);
 });
 

@@ -1,5 +1,5 @@
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { EventQueue } from "./event-queue.ts";
 
 /** A slow reference implementation: a list that is sorted on every read. */
@@ -62,7 +62,7 @@ function applyCommand(
   return [0, 0];
 }
 
-test("any sequence of pushes, cancels and pops matches a sorted list", (t) => {
+test("any sequence of pushes, cancels and pops matches a sorted list", async (t) => {
   const commands = fc.array(command, { maxLength: 600, size: "max" });
   const agrees = fc.property(commands, (script) => {
     const [queue, list] = [new EventQueue(), new SortedList()];
@@ -76,7 +76,7 @@ test("any sequence of pushes, cancels and pops matches a sorted list", (t) => {
     }
     return queue.pop() === -1 && queue.nextTime() === Number.POSITIVE_INFINITY;
   });
-  t.notThrows(() => fc.assert(agrees, { seed: 1, numRuns: 300 }));
+  await t.notThrowsAsync(fc.assert(agrees, { seed: 1, numRuns: 300 }));
 });
 
 test("events with equal times are popped in insertion order", (t) => {

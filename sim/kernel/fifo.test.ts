@@ -1,8 +1,8 @@
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Fifo } from "./fifo.ts";
 
-test("any sequence of pushes and shifts matches an array", (t) => {
+test("any sequence of pushes and shifts matches an array", async (t) => {
   const script = fc.array(fc.oneof(fc.nat(), fc.constant("shift" as const)), { maxLength: 200 });
   const agrees = fc.property(script, (commands) => {
     const [fifo, list] = [new Fifo<number>(), [] as number[]];
@@ -16,7 +16,7 @@ test("any sequence of pushes and shifts matches an array", (t) => {
     const all = fifo.toArray();
     return all.length === list.length && all.every((item, at) => item === list[at]);
   });
-  t.notThrows(() => fc.assert(agrees, { seed: 1, numRuns: 300 }));
+  await t.notThrowsAsync(fc.assert(agrees, { seed: 1, numRuns: 300 }));
 });
 
 test("a cleared queue is empty and still usable", (t) => {

@@ -3,7 +3,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { tableOptions } from "../../../scenarios/inputs/workload/table-options.ts";
 import {
   toFlagName,
@@ -108,7 +108,7 @@ test("the drawn options include every flag that acts within a second", (t) => {
 
 test("a file and the equivalent flags give the same fingerprint [slow]", async (t) => {
   const { write, run } = setUp(t);
-  const draws = fc.sample(fc.tuple(...groups.map((group) => fc.constantFrom(...group))), {
+  const draws = await fc.sample(fc.tuple(...groups.map((group) => fc.constantFrom(...group))), {
     seed: 37,
     numRuns: 30,
   });

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { CaseResult } from "../../../properties/results/run-result.ts";
 import type { Attempt } from "../../test/file-fuzzer/recount.test-helper.ts";
 import {
@@ -223,9 +223,10 @@ async function checkDraw(t: ExecutionContext, draw: Draw) {
 /** Checks N draws of each arbitrary, and returns the sums of their counts. */
 async function checkDraws(t: ExecutionContext, kinds: readonly fc.Arbitrary<Draw>[], n: number) {
   const { seed = 1 } = fc.readConfigureGlobal();
-  const draws = kinds.flatMap((kind, index) =>
-    fc.sample(kind, { seed: seed + index, numRuns: n, unbiased: true }),
+  const samples = kinds.map((kind, index) =>
+    fc.sample(fc.noBias(kind), { seed: seed + index, numRuns: n }),
   );
+  const draws = (await Promise.all(samples)).flat();
   const sums: Record<string, number> = {};
   for (const draw of draws) {
     const counts = await checkDraw(t, draw).catch((error: unknown) => {

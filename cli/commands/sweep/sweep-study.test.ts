@@ -3,10 +3,11 @@ import { once } from "node:events";
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { RunResult } from "../../../properties/results/run-result.ts";
 import type { MeanEstimate, StudyPoint } from "../../../properties/results/study-result.ts";
 import { cliArguments } from "../../../scripts/node-arguments.ts";
+import { propertySeed } from "../../../scripts/seed-properties.js";
 import { createTestCli } from "../../commands.test-helper.ts";
 import { startServer, until } from "./redis/server.test-helper.ts";
 
@@ -85,7 +86,7 @@ function checkAgainstSingleRuns(
   numRuns: number,
   perform: (project: Project, study: string, jobs: number) => Promise<{ points: StudyPoint[] }>,
 ) {
-  const property = fc.asyncProperty(studies, async ({ first, count, vary, baseline, jobs }) => {
+  const property = fc.property(studies, async ({ first, count, vary, baseline, jobs }) => {
     const project = createProject(t);
     const study = `a.yaml --seeds ${first}..${first + count - 1} --vary ${vary}`;
     const { points } = await perform(project, baseline ? `${study} --baseline` : study, jobs);
@@ -165,8 +166,7 @@ function checkAgainstSingleRuns(
     checkPairs("difference", points.length / 2, 0);
     if (baseline) for (const index of [0, 2]) checkPairs("addedByFaults", index, index + 1);
   });
-  const seed = Number(process.env.PROPERTY_SEED ?? 1);
-  return fc.assert(property, { numRuns, seed, endOnFailure: true });
+  return fc.assert(property, { numRuns, seed: propertySeed, endOnFailure: true });
 }
 
 test("a study equals its single runs with any number of jobs [slow]", (t) =>

@@ -6,7 +6,7 @@
 import { rmSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import * as library from "../../../api/index.ts";
 import {
   createProject,

@@ -1,6 +1,6 @@
 /** Gives the file's items, keys, GSIs and client a load whose cost is known, on a small table. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { RunResult } from "../../../properties/results/run-result.ts";
 import { createDraw, type Draw } from "./draw.test-helper.ts";
 import type { FileData } from "./file-data.test-helper.ts";
@@ -63,7 +63,7 @@ export async function* checkBurst({
 }: Pick<FileRun, "file" | "seed" | "rerun">): AsyncGenerator<string, void, void> {
   const loads = fc.noBias(fc.gen()).map((generate) => drawLoad(createDraw(generate), own));
   // The file's own seed would tie the load to the file's theme.
-  const { isSpike, file } = fc.sample(loads, { seed: ~seed, numRuns: 1 })[0]!;
+  const { isSpike, file } = (await fc.sample(loads, { seed: ~seed, numRuns: 1 }))[0]!;
   for (const start of isSpike ? [undefined, "new"] : [file.table.start]) {
     const changed = { ...file, table: { ...file.table, start } };
     const { code, out, err } = await rerun("run", changed, "--json", "--no-shrink");

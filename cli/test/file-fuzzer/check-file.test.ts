@@ -10,7 +10,7 @@ test("generated files pass every oracle [check]", async (t) => {
   const cli = createTestCli(t);
   let rejected = 0;
   for (let seed = 1; seed <= 12; seed += 1) {
-    const file = generateFile(seed);
+    const file = await generateFile(seed);
     const { rejection, failures } = await checkFile(cli, file, seed, oracleNames);
     t.deepEqual(failures, [], `seed ${seed}\n${formatFile(file)}`);
     if (rejection !== undefined) rejected += 1;

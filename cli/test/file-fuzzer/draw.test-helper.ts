@@ -1,6 +1,6 @@
 /** The random choices that generated scenario files are made of. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 export interface Draw {
   pick<Value>(values: readonly Value[]): Value;

@@ -3,7 +3,7 @@
  * drawn without a change here. The reader is never used as a filter, which would hide its defects.
  */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { scenarioFileSchema } from "../../../scenarios/scenario-file/schema/schema.ts";
 import { createDraw, type Draw } from "./draw.test-helper.ts";
 import type { FileData } from "./file-data.test-helper.ts";
@@ -38,8 +38,8 @@ export const scenarioFiles = (schema: Schema = scenarioFileSchema): fc.Arbitrary
     return file;
   });
 
-export const generateFile = (seed: number): FileData =>
-  fc.sample(scenarioFiles(), { seed, numRuns: 1 })[0]!;
+export const generateFile = async (seed: number): Promise<FileData> =>
+  (await fc.sample(scenarioFiles(), { seed, numRuns: 1 }))[0]!;
 
 /** A mapping joins the file before it is filled, so that its rules can see its earlier keys. */
 function fillMapping(

@@ -1,5 +1,5 @@
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { requestKinds } from "../../../scenarios/inputs/workload/request-kinds.ts";
 import { allOptions } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
 import { operationSchemas } from "../../../scenarios/scenario-file/schema/fault-schema.ts";
@@ -16,8 +16,8 @@ import { timelineActions } from "../../../sim/faults/timeline-entry.ts";
 import { hasSystem, listPaths, listSystems } from "./file-data.test-helper.ts";
 import { generateFile, type Schema, scenarioFiles } from "./generator.test-helper.ts";
 
-test("the files cover every system, key, request type, fault and action [slow]", (t) => {
-  const files = fc.sample(scenarioFiles(), { seed: 1, numRuns: 3_000 });
+test("the files cover every system, key, request type, fault and action [slow]", async (t) => {
+  const files = await fc.sample(scenarioFiles(), { seed: 1, numRuns: 3_000 });
   const drawn = new Set(
     files.flatMap(listPaths).map((path) => path.filter((it) => typeof it === "string").join(".")),
   );
@@ -59,11 +59,11 @@ test("the files cover every system, key, request type, fault and action [slow]",
   }
 });
 
-test("a new key is drawn from its examples, and one without any is an error", (t) => {
+test("a new key is drawn from its examples, and one without any is an error", async (t) => {
   const sample = (color: Schema) =>
     fc.sample(scenarioFiles({ properties: { color } }), { seed: 1, numRuns: 100 });
-  t.true(sample({ examples: ["red"] }).some(({ color }) => color === "red"));
-  t.throws(() => sample({ type: "string" }), { message: /cannot draw color/ });
+  t.true((await sample({ examples: ["red"] })).some(({ color }) => color === "red"));
+  await t.throwsAsync(sample({ type: "string" }), { message: /cannot draw color/ });
 });
 
 test("every option accepts its own examples", (t) => {
@@ -73,7 +73,7 @@ test("every option accepts its own examples", (t) => {
   }
 });
 
-test("a seed always gives the same file", (t) => {
-  t.deepEqual(generateFile(7), generateFile(7));
-  t.notDeepEqual(generateFile(7), generateFile(8));
+test("a seed always gives the same file", async (t) => {
+  t.deepEqual(await generateFile(7), await generateFile(7));
+  t.notDeepEqual(await generateFile(7), await generateFile(8));
 });

@@ -1,14 +1,13 @@
 /** Generates the scenario files that `measure:servers` can also run on real servers. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { createDraw, type Draw } from "./draw.test-helper.ts";
 import type { FileData } from "./file-data.test-helper.ts";
 
-export const generateServerFile = (seed: number): FileData =>
-  fc.sample(
-    fc.noBias(fc.gen()).map((generate) => drawFile(createDraw(generate))),
-    { seed, numRuns: 1 },
-  )[0]!;
+export async function generateServerFile(seed: number): Promise<FileData> {
+  const files = fc.noBias(fc.gen()).map((generate) => drawFile(createDraw(generate)));
+  return (await fc.sample(files, { seed, numRuns: 1 }))[0]!;
+}
 
 function drawFile(draw: Draw): FileData {
   const isMongodb = draw.chance(0.5);

@@ -1,5 +1,5 @@
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { SortKeyCondition } from "../../../sim/parts/requests/operation.ts";
 import { compareSortKeys, matchesSortCondition } from "../sort-order.ts";
 import { buildCandidateTree, listCandidates } from "./candidate-tree.ts";
@@ -24,8 +24,8 @@ const conditions: fc.Arbitrary<SortKeyCondition> = fc.record({
   value: sort,
 });
 
-test("the tree yields the same candidates as a scan", (t) => {
-  fc.assert(
+test("the tree yields the same candidates as a scan", async (t) => {
+  await fc.assert(
     fc.property(lists, fc.nat(8), conditions, fc.boolean(), (items, at, wanted, backwards) => {
       items.sort((one, other) => compareSortKeys(one.sort, other.sort));
       t.deepEqual(

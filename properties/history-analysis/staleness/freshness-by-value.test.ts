@@ -1,5 +1,5 @@
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Operation } from "../../../sim/client/history.ts";
 import { mayProduce } from "../possible-writes.ts";
 import { classifyRead, indexFreshness } from "./freshness-by-value.ts";
@@ -28,9 +28,9 @@ const reads = fc
   )
   .map((each) => create("get", ...each));
 
-test("the index classifies every read as a scan of all writes does", (t) => {
+test("the index classifies every read as a scan of all writes does", async (t) => {
   const seen = new Set();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(writes), reads, (all, read) => {
       const expected = classifyRead(read, all, (value) =>
         all.some((write) => mayProduce(write, value)),

@@ -1,5 +1,5 @@
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Operation } from "../../../sim/client/history.ts";
 import { type ItemState, ItemStates, mayHold } from "./item-states.ts";
 
@@ -15,9 +15,9 @@ const operations = fc
   })
   .map((each) => ({ completed: each.invoked + each.length, ...each }) as unknown as Operation);
 
-test("a search by value finds the same states of a busy item as a scan", (t) => {
+test("a search by value finds the same states of a busy item as a scan", async (t) => {
   const results = fc.array(fc.option(value, { nil: undefined }), { maxLength: 3 });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(operations, { minLength: 33, maxLength: 40 }),
       operations,

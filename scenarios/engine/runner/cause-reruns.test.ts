@@ -1,5 +1,5 @@
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { parse } from "yaml";
 import { describeCauseTest } from "../../../properties/outcome/cause-text.ts";
 import { describeIncident, rankIncidents } from "../../../properties/outcome/incidents.ts";
@@ -267,22 +267,21 @@ const harmless = [
   "packet-loss: 0.1%, between: [b, c]",
 ];
 
-test("in 200 runs, a harmless fault at a random time is rarely named as a cause [slow]", (t) => {
+test("in 200 runs, a harmless fault at a random time is rarely named as a cause [slow]", async (t) => {
   const inputs = fc.tuple(
     fc.constantFrom(...harmful),
     fc.constantFrom(...harmless),
     fc.integer({ min: 500, max: 7_000 }),
   );
-  const causes = fc
-    .sample(fc.noBias(inputs), { seed: 72, numRuns: 200 })
-    .flatMap(([[system, fault, length], other, at], seed) => {
-      const file = (faults: string) =>
-        `{ systems: ["${system}"], workload: { rate: 15/s, keys: 30 }, duration: ${length}s, faults: [${faults}] }`;
-      const { incidents } = run(file(`{ at: 3s, ${fault} }, { at: ${at}ms, ${other}, for: 5s }`), {
-        seed,
-      });
-      return incidents.map(({ cause }) => cause.test?.faults.join());
+  const draws = await fc.sample(fc.noBias(inputs), { seed: 72, numRuns: 200 });
+  const causes = draws.flatMap(([[system, fault, length], other, at], seed) => {
+    const file = (faults: string) =>
+      `{ systems: ["${system}"], workload: { rate: 15/s, keys: 30 }, duration: ${length}s, faults: [${faults}] }`;
+    const { incidents } = run(file(`{ at: 3s, ${fault} }, { at: ${at}ms, ${other}, for: 5s }`), {
+      seed,
     });
+    return incidents.map(({ cause }) => cause.test?.faults.join());
+  });
   const [right, wrong] = [
     causes.filter((it) => it === "0"),
     causes.filter((it) => it?.includes("1")),

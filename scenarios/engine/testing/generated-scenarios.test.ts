@@ -1,5 +1,5 @@
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { linearizable } from "../../../properties/checks/histories/linearizable.ts";
 import { findLastCopyRisk } from "../../../properties/generators/fault-atlas.test-helper.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
@@ -17,16 +17,16 @@ const scenarios = generatedScenarios({
   faults: { intensity: 4 },
 });
 
-test("every generated scenario runs and is deterministic", (t) => {
-  for (const scenario of fc.sample(scenarios, { numRuns: 3, seed: 1 })) {
+test("every generated scenario runs and is deterministic", async (t) => {
+  for (const scenario of await fc.sample(scenarios, { numRuns: 3, seed: 1 })) {
     const once = simulate(scenario, { seed: 5 });
     t.not(once.verdict, "broken", once.sentence);
     t.is(simulate(scenario, { seed: 5 }).fingerprint, once.fingerprint);
   }
 });
 
-test("a topology has at least one client and respects the per-zone maximum", (t) => {
-  for (const { zones } of fc.sample(topologies({ clients: 1 }), { numRuns: 50, seed: 1 })) {
+test("a topology has at least one client and respects the per-zone maximum", async (t) => {
+  for (const { zones } of await fc.sample(topologies({ clients: 1 }), { numRuns: 50, seed: 1 })) {
     t.deepEqual(
       zones.map(({ name }) => name),
       ["a", "b", "c"],
@@ -36,8 +36,8 @@ test("a topology has at least one client and respects the per-zone maximum", (t)
   }
 });
 
-test("random faults target the scenario's machines and spare the last replica unless told otherwise [slow]", (t) => {
-  const schedules = fc.sample(randomFaults(minorityCut, { intensity: 5 }), {
+test("random faults target the scenario's machines and spare the last replica unless told otherwise [slow]", async (t) => {
+  const schedules = await fc.sample(randomFaults(minorityCut, { intensity: 5 }), {
     numRuns: 40,
     seed: 1,
   });
@@ -49,7 +49,7 @@ test("random faults target the scenario's machines and spare the last replica un
     t.is(findLastCopyRisk(schedule), undefined);
     t.notThrows(() => simulate({ ...quick, faults: schedule }));
   }
-  const ruthless = fc.sample(randomFaults(minorityCut, { intensity: 5, destructive: true }), {
+  const ruthless = await fc.sample(randomFaults(minorityCut, { intensity: 5, destructive: true }), {
     numRuns: 40,
     seed: 1,
   });
@@ -59,8 +59,8 @@ test("random faults target the scenario's machines and spare the last replica un
 /** The same machines with a minimal workload. */
 const quick = { ...minorityCut, duration: seconds(0.01), settle: seconds(0.01) };
 
-test("a scenario prints as text with one line for each request and fault", (t) => {
-  const [scenario] = fc.sample(scenarios, { numRuns: 1, seed: 3 });
+test("a scenario prints as text with one line for each request and fault", async (t) => {
+  const [scenario] = await fc.sample(scenarios, { numRuns: 1, seed: 3 });
   const lines = fc.stringify(scenario).split("\n");
   const { workload, faults } = scenario!;
   t.regex(lines[0]!, /^dynamodb for 5s in zones a \(machines: 1, clients: \d\), b /);

@@ -1,6 +1,6 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Property } from "../../../properties/contracts/property.ts";
-import { type Arbitrary, adoptArbitrary } from "../../../properties/generators/arbitrary.ts";
+import type { Arbitrary } from "../../../properties/generators/arbitrary.ts";
 import { scheduleKeys } from "../../../properties/generators/schedule-keys.ts";
 import {
   changeKeys,
@@ -64,12 +64,12 @@ export function generatedScenarios(options: ScenarioOptions): Arbitrary<Scenario
   const { system, settings } = options;
   const changes = settings === undefined ? fc.constant({}) : settingChanges(system, settings);
   return fc
-    .tuple(adoptArbitrary(options.topology ?? topologies()), changes)
+    .tuple(options.topology ?? topologies(), changes)
     .chain(([topology, texts]) => {
       const base = createBaseScenario(options, topology, system.with(texts));
       return fc.tuple(
         fc.constant(base),
-        adoptArbitrary(generateWorkloads(options, topology)),
+        generateWorkloads(options, topology),
         generateFaults(options, base),
       );
     })

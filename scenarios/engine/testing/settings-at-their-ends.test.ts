@@ -4,7 +4,7 @@
  */
 
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { seconds } from "../../../sim/kernel/time.ts";
 import choosingALevel from "../../catalog/generated/choosing-a-consistency-level.generated.ts";
 import globalTable from "../../catalog/generated/global-table.generated.ts";
@@ -61,9 +61,9 @@ for (const world of worlds) {
     { name: "client.attempts", unit: "count" },
   ].flatMap(({ name, unit }) => (ends[unit] ?? []).map((value) => ({ name, value })));
 
-  test(`${system.name} (${world.name}) terminates with extreme settings [slow]`, (t) => {
+  test(`${system.name} (${world.name}) terminates with extreme settings [slow]`, async (t) => {
     t.true(tried.length > 10);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...tried), ({ name, value }) => {
         const changes = { [name]: value };
         try {

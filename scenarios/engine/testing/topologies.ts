@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Arbitrary } from "../../../properties/generators/arbitrary.ts";
 import { type Distribution, lognormal } from "../../../sim/kernel/random/distribution.ts";
 import { ms } from "../../../sim/kernel/time.ts";

@@ -4,7 +4,7 @@
  */
 
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { recordHistory } from "../../../properties/recorders/history-recorder.ts";
 import { createSimulation } from "../../../sim/kernel/simulation.ts";
 import { at, seconds } from "../../../sim/kernel/time.ts";
@@ -87,7 +87,7 @@ const choices = fc.record({
 });
 
 test("limits on 200 known outages rarely pass T/2, fail 2T or are unknown [slow]", async (t) => {
-  const draws = fc.sample(choices, { seed: 69, numRuns: 200, unbiased: true });
+  const draws = await fc.sample(fc.noBias(choices), { seed: 69, numRuns: 200 });
   const runs: { text: string; isUnfinished: boolean; verdicts: string[] }[] = [];
   for (const [seed, { at, length, rate, writes, client }] of draws.entries()) {
     const all = Object.values(deployments)[seed % 5]!;

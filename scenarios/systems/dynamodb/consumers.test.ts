@@ -1,5 +1,5 @@
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { buildScenario, CheckFailure, everyScenarioHolds, simulate } from "../../../api/index.ts";
 import { planCapacity } from "../../capacity/plan/plan.ts";
 

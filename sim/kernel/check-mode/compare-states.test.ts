@@ -1,5 +1,5 @@
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { enableMapSet, Immer } from "immer";
 import { InvariantViolation } from "../assert.ts";
 import { compareChanged } from "./compare-states.ts";
@@ -64,7 +64,7 @@ const apply = (state: State, steps: readonly { which: number; value: number }[])
   for (const { which, value } of steps) changes[which]!(state, value);
 };
 
-test("two executions that make the same change compare as equal", (t) => {
+test("two executions that make the same change compare as equal", async (t) => {
   const same = fc.property(script, script, (past, steps) => {
     const before = fresh();
     apply(before, past);
@@ -73,10 +73,10 @@ test("two executions that make the same change compare as equal", (t) => {
     const after = immer.produce(before, (draft) => apply(draft, steps));
     return compareChanged("a", before, after, direct);
   });
-  t.notThrows(() => fc.assert(same, { seed: 1, numRuns: 500 }));
+  await t.notThrowsAsync(fc.assert(same, { seed: 1, numRuns: 500 }));
 });
 
-test("two executions that make different changes compare as different", (t) => {
+test("two executions that make different changes compare as different", async (t) => {
   const asData = fc.property(
     script,
     fc.nat(changes.length - 1),
@@ -93,7 +93,7 @@ test("two executions that make different changes compare as different", (t) => {
       return compareChanged("a", before, after, direct) === sameData(after, direct);
     },
   );
-  t.notThrows(() => fc.assert(asData, { seed: 1, numRuns: 500 }));
+  await t.notThrowsAsync(fc.assert(asData, { seed: 1, numRuns: 500 }));
 });
 
 test("a field that is missing on one side is detected", (t) => {

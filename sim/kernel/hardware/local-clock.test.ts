@@ -1,5 +1,5 @@
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { InvariantViolation } from "../assert.ts";
 import { at, ms, seconds } from "../time.ts";
 import { LocalClock } from "./local-clock.ts";
@@ -35,7 +35,7 @@ const drifts = fc.array(
   { minLength: 1, maxLength: 6 },
 );
 
-test("for any drift, whenCounted returns the first µs at which the count is reached", (t) => {
+test("for any drift, whenCounted returns the first µs at which the count is reached", async (t) => {
   const isFirst = fc.property(drifts, fc.nat(3_000_000), (changes, ahead) => {
     const clock = new LocalClock();
     let now = 0;
@@ -49,10 +49,10 @@ test("for any drift, whenCounted returns the first µs at which the count is rea
     const before = (when - 1) as typeof when;
     return clock.count(when) >= target && (before < start || clock.count(before) < target);
   });
-  t.notThrows(() => fc.assert(isFirst, { seed: 1, numRuns: 500 }));
+  await t.notThrowsAsync(fc.assert(isFirst, { seed: 1, numRuns: 500 }));
 });
 
-test("the count stays monotonic when the drift changes", (t) => {
+test("the count stays monotonic when the drift changes", async (t) => {
   const neverBack = fc.property(drifts, (changes) => {
     const clock = new LocalClock();
     let [now, last] = [0, 0];
@@ -65,5 +65,5 @@ test("the count stays monotonic when the drift changes", (t) => {
     }
     return true;
   });
-  t.notThrows(() => fc.assert(neverBack, { seed: 1, numRuns: 300 }));
+  await t.notThrowsAsync(fc.assert(neverBack, { seed: 1, numRuns: 300 }));
 });

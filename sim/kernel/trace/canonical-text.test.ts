@@ -1,5 +1,5 @@
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { InvariantViolation } from "../assert.ts";
 import { cloneMutable, sameData } from "../check-mode/plain-data.ts";
 import { canonicalText } from "./canonical-text.ts";
@@ -80,13 +80,13 @@ test("values that are not plain data cannot be serialized", (t) => {
 
 const plain = fc.anything({ withMap: true, withSet: true, withNullPrototype: false, maxDepth: 4 });
 
-test("a mutable clone equals the frozen original and shares nothing with it", (t) => {
+test("a mutable clone equals the frozen original and shares nothing with it", async (t) => {
   const copies = fc.property(plain, (value) => {
     const copy = cloneMutable(value);
     const shares = typeof value === "object" && value !== null && copy === value;
     return sameData(value, copy) && canonicalText(value) === canonicalText(copy) && !shares;
   });
-  t.notThrows(() => fc.assert(copies, { seed: 1, numRuns: 300 }));
+  await t.notThrowsAsync(fc.assert(copies, { seed: 1, numRuns: 300 }));
 });
 
 test("sameData detects a difference at any depth", (t) => {

@@ -1,5 +1,5 @@
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { noCause, noIndex, Trace } from "./trace.ts";
 import { decodeTrace, encodeTrace } from "./trace-codec.ts";
 import { findFirstDifference } from "./trace-text.ts";
@@ -28,12 +28,12 @@ const traces = fc.array(record, { maxLength: 200 }).map((records) => {
   return trace;
 });
 
-test("a trace round-trips through its binary encoding [slow]", (t) => {
+test("a trace round-trips through its binary encoding [slow]", async (t) => {
   const returns = fc.property(traces, (trace) => {
     const back = decodeTrace(encodeTrace(trace));
     return back.length === trace.length && findFirstDifference(trace, back) === undefined;
   });
-  t.notThrows(() => fc.assert(returns, { seed: 1, numRuns: 300 }));
+  await t.notThrowsAsync(fc.assert(returns, { seed: 1, numRuns: 300 }));
 });
 
 test("a trace with several chunks round-trips with its event numbers", (t) => {

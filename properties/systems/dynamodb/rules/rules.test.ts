@@ -4,7 +4,7 @@
  */
 
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { readUnits, writeUnits } from "../../../../sim/parts/items/capacity-units.ts";
 import { contains } from "../../../../sim/parts/items/key-range.ts";
 import { itemKey } from "../../../../sim/parts/items/primary-key.ts";
@@ -40,17 +40,17 @@ test("checker and protocol agree on majorities", (t) => {
   }
 });
 
-test("checker and protocol agree on read and write capacity units", (t) => {
+test("checker and protocol agree on read and write capacity units", async (t) => {
   const same = fc.property(bytes, bytes, (one, other) => {
     t.is(published.writeUnits(one, other), writeUnits(one, other));
     for (const how of ["strong", "eventual"] as const) {
       t.is(published.readUnits(one, how), readUnits(one, how));
     }
   });
-  fc.assert(same, seeded);
+  await fc.assert(same, seeded);
 });
 
-test("checker and protocol agree on conditions", (t) => {
+test("checker and protocol agree on conditions", async (t) => {
   const condition = fc.oneof(
     fc.record({ kind: fc.constantFrom("exists", "absent") }),
     fc.record({ kind: fc.constant("equals"), value: fc.oneof(few, fc.constant("5")) }),
@@ -59,24 +59,24 @@ test("checker and protocol agree on conditions", (t) => {
   const same = fc.property(condition, value, (each, item) => {
     t.is(isConditionMet(each, item), satisfies(each, item));
   });
-  fc.assert(same, seeded);
+  await fc.assert(same, seeded);
 });
 
-test("checker and protocol agree on the last writer and on key ownership", (t) => {
+test("checker and protocol agree on the last writer and on key ownership", async (t) => {
   const version = fc.record({ stamp: few, region: fc.constantFrom("eu", "us") });
-  fc.assert(
+  await fc.assert(
     fc.property(version, version, (one, other) => t.is(isLater(one, other), isNewer(one, other))),
     seeded,
   );
   const key = fc.constantFrom("", "a", "b", "ba", "c");
   const range = fc.record({ from: key, to: fc.option(key, { nil: undefined }) });
-  fc.assert(
+  await fc.assert(
     fc.property(range, key, (each, one) => t.is(owns(each, one), contains(each, one))),
     seeded,
   );
 });
 
-test("checker and protocol agree on a table's instant capacity", (t) => {
+test("checker and protocol agree on a table's instant capacity", async (t) => {
   const config = configure({});
   const units = fc.option(fc.integer({ min: 1, max: 90_000 }), { nil: undefined });
   const rates = fc.record({ read: fc.nat(9_000), write: fc.nat(9_000) });
@@ -97,10 +97,10 @@ test("checker and protocol agree on a table's instant capacity", (t) => {
     const rate = tableRate({ name: "orders", capacity: each }, direction, config.tableQuota);
     t.is(computeInstantCapacity(each, direction, config), rate);
   });
-  fc.assert(same, seeded);
+  await fc.assert(same, seeded);
 });
 
-test("checker and protocol agree on the cost of a write, including indexes and other Regions", (t) => {
+test("checker and protocol agree on the cost of a write, including indexes and other Regions", async (t) => {
   const attributes = fc.record(
     { day: few, city: fc.constantFrom("Rome", "Oslo") },
     { requiredKeys: [] },
@@ -148,5 +148,5 @@ test("checker and protocol agree on the cost of a write, including indexes and o
       );
     },
   );
-  fc.assert(same, seeded);
+  await fc.assert(same, seeded);
 });

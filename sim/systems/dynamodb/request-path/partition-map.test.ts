@@ -173,7 +173,10 @@ const ranges = cuts.map(([one, other]) => {
 
 testProp(
   "in whatever order entries come, each key has the entry of the highest version that holds it",
-  [fc.array(ranges, { minLength: 1, maxLength: 12 }), fc.infiniteStream(fc.nat())],
+  [
+    fc.array(ranges, { minLength: 1, maxLength: 12 }),
+    fc.iterator(fc.nat(), { minLength: Number.POSITIVE_INFINITY }),
+  ],
   (t, all, draws) => {
     const entries = all.map(({ from, to }, index) => entryOf(`p${index}`, from, to, index));
     const order = entries.map((entry) => ({ entry, draw: draws.next().value as number }));

@@ -1,5 +1,5 @@
 import test from "ava";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { contains } from "../../../parts/items/key-range.ts";
 import { itemKey } from "../../../parts/items/primary-key.ts";
 import type { Query, RequestId } from "../../../parts/requests/operation.ts";
@@ -16,8 +16,8 @@ const keys = fc
   .tuple(fc.string({ unit: "binary" }), fc.option(fc.oneof(fc.string(), fc.integer())))
   .map(([partition, sort]) => itemKey(partition, sort ?? undefined));
 
-test("no item key lies between a key and the key just before it", (t) => {
-  fc.assert(
+test("no item key lies between a key and the key just before it", async (t) => {
+  await fc.assert(
     fc.property(keys, keys, (one, other) => {
       const before = getKeyJustBefore(one);
       return before < one && (other <= before || other >= one);
@@ -26,14 +26,16 @@ test("no item key lies between a key and the key just before it", (t) => {
   t.pass();
 });
 
-test("the key just after the key just before a key is the key itself", (t) => {
-  fc.assert(fc.property(keys, (key) => getKeyJustAfter(getKeyJustBefore(key)) === key));
+test("the key just after the key just before a key is the key itself", async (t) => {
+  await fc.assert(fc.property(keys, (key) => getKeyJustAfter(getKeyJustBefore(key)) === key));
   t.is(getKeyJustAfter(getKeyJustBefore("8")), "8");
   t.is(getKeyJustAfter(getKeyJustBefore("a\0")), "a\0");
 });
 
-test("no item key is mistaken for a partition boundary", (t) => {
-  fc.assert(fc.property(keys, (key) => !isBoundary(key) && getKeyJustAfter(key) === `${key}\0`));
+test("no item key is mistaken for a partition boundary", async (t) => {
+  await fc.assert(
+    fc.property(keys, (key) => !isBoundary(key) && getKeyJustAfter(key) === `${key}\0`),
+  );
   t.true(isBoundary(getKeyJustBefore("8")));
 });
 

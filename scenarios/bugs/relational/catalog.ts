@@ -114,6 +114,17 @@ export default [
       crash({ machine: "storage-a-1", from: ms(1_900), until: seconds(4) }),
     ],
   }),
+  defineBug("names-a-lagging-standby", relationalSynchronousCommitsSurvive, {
+    options: { replicationMode: "on", lockService: "dedicated" },
+    faults: [
+      networkPartition({
+        groups: [["storage-a-1"], ["storage-c-1"]],
+        from: seconds(1),
+        until: seconds(4),
+      }),
+      crash({ machine: "storage-b-1", from: ms(1_200), until: seconds(4) }),
+    ],
+  }),
   defineBug("serves-without-its-lock", relationalOldPrimariesAreFenced, {
     faults: [primaryIsolated],
   }),

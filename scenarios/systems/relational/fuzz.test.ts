@@ -19,7 +19,12 @@ test("100 generated relational database runs pass [slow]", (t) => {
   t.is(findFirstFailure(drawRelationalRun, 100), undefined);
 });
 
-for (const bug of ["reads-take-no-locks", "writes-over-changes", "half-a-commit-is-replayed"]) {
+for (const bug of [
+  "reads-take-no-locks",
+  "writes-over-changes",
+  "half-a-commit-is-replayed",
+  "names-a-lagging-standby",
+]) {
   test(`generated relational database runs find ${bug} [slow]`, (t) => {
     t.like(findFirstFailure(drawRelationalRun, 40, { bug }), { verdict: "broken" });
   });

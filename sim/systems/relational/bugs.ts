@@ -13,6 +13,10 @@ export const bugs = {
     mistake: "A standby votes for a candidate whose log is behind its own.",
     caughtBy: "relational-synchronous-commits-survive",
   },
+  "names-a-lagging-standby": {
+    mistake: "Patroni names a standby in the /sync key before that standby has the primary's log.",
+    caughtBy: "relational-synchronous-commits-survive",
+  },
   "serves-without-its-lock": {
     mistake: "A primary keeps serving after its leader lock has expired.",
     caughtBy: "relational-old-primaries-are-fenced",

@@ -12,6 +12,7 @@ import { majority } from "../../../parts/replication/quorum.ts";
 import { getConfirmedLsn } from "../commits.ts";
 import type { Renewed, ServerEffects } from "../messages.ts";
 import {
+  buggy,
   listLockMembers,
   type ServerSetup,
   type ServerState,
@@ -82,7 +83,8 @@ export function advanceSelection(state: ServerState, at: LocalTime, effects: Ser
   const { next } = selection;
   if (next === undefined || next.storedBy !== undefined) return;
   const { standbys, count } = next.key;
-  if (getConfirmedLsn(state, standbys, count, ({ flushed }) => flushed) < next.lsn) return;
+  const confirmed = getConfirmedLsn(state, standbys, count, ({ flushed }) => flushed);
+  if (confirmed < next.lsn && !buggy(state, "names-a-lagging-standby")) return;
   next.storedBy = new Set();
   renewLock(state, at, effects);
 }

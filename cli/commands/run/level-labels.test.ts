@@ -57,7 +57,9 @@ test("trace accepts the label of a row [slow]", async (t) => {
   const { type, directory } = createTestCli(t);
   const file = "systems: [dynamo, dynamodb]\nworkload: { rate: 10/s, reads: strong }\nduration: 1s";
   writeFileSync(join(directory, "f.yaml"), file);
-  const { code, out, err } = await type(..."trace f.yaml --seed 1 --case dynamodb:strong".split(" "));
+  const { code, out, err } = await type(
+    ..."trace f.yaml --seed 1 --case dynamodb:strong".split(" "),
+  );
   t.is(code, 0, err);
   t.regex(out, /router/);
 });

@@ -15,11 +15,10 @@ import { deferFields } from "../../../sim/parts/collections/deferred.ts";
 import { checkRunSize, estimateRunSize } from "../run-size.ts";
 import type { Case } from "../scenario.ts";
 import { defaultDeadline } from "./evaluate/availability-metrics.ts";
-import { deferMetrics, type MeasuredHistory } from "./evaluate/case-metrics.ts";
+import { collectFacts, deferMetrics, type MeasuredHistory } from "./evaluate/case-metrics.ts";
 import {
   buildCheckedResult,
   buildResultWithoutMetrics,
-  collectFacts,
   inspectFinalState,
 } from "./evaluate/case-result.ts";
 import { evaluateCase } from "./evaluate/case-verdict.ts";

@@ -1,21 +1,13 @@
-/** Builds a case's result in steps: inspect the final state, measure, check, and add the facts. */
+/** Inspects a case's final state, and builds the parts of its result that need no metric. */
 
 import { setAdditionsSurvive } from "../../../../properties/checks/histories/set-additions-survive.ts";
 import { listQueriedIndexes } from "../../../../properties/contracts/index-definition.ts";
 import { getSystemChecks } from "../../../../properties/contracts/system-checks.ts";
-import { findIncidents } from "../../../../properties/facts/incidents.ts";
 import { summarizeWrites } from "../../../../properties/facts/losses.ts";
 import { findBusiestResource } from "../../../../properties/facts/machine-load.ts";
-import { countSmallSamples } from "../../../../properties/facts/small-samples.ts";
-import { summarizeStaleness } from "../../../../properties/facts/staleness.ts";
-import { summarizeZoneLatencies } from "../../../../properties/facts/zone-latencies.ts";
-import { summarizeZones } from "../../../../properties/facts/zones.ts";
 import { filterEffectiveFaults } from "../../../../properties/generators/fault-atlas.ts";
-import { findCartAdditions } from "../../../../properties/history-analysis/cart-changes.ts";
 import { assessDurability } from "../../../../properties/history-analysis/durability.ts";
-import { countOverwrites } from "../../../../properties/history-analysis/overwrite-causes.ts";
 import { fillInDeadline } from "../../../../properties/metrics/metric-labels.ts";
-import type { CaseFacts } from "../../../../properties/results/case-facts.ts";
 import type { CaseResult, RunEvidence } from "../../../../properties/results/run-result.ts";
 import type { SkippedCheck } from "../../../../properties/results/verdict.ts";
 import { type History, isWrite } from "../../../../sim/client/history.ts";
@@ -29,19 +21,16 @@ import { describeClientSettings } from "../prepare/client-settings.ts";
 import { listNetworkWarnings } from "../prepare/network-spec.ts";
 import type { CaseObservers } from "../simulate/case-observers.ts";
 import type { GuaranteeWatch } from "../simulate/guarantee-watch.ts";
-import { findAssumedValues } from "./assumed-values.ts";
-import type { MeasuredHistory } from "./case-metrics.ts";
 import { type CaseVerdict, runFinalChecks } from "./case-verdict.ts";
 import { listFaultEffects, listFaultWarnings, setFaultEffects } from "./fault-effects.ts";
 import { createOutageScopes } from "./outage-scopes.ts";
 import { listOverdueFindings } from "./overdue-findings.ts";
 import { listPacketLossWarnings } from "./packet-loss-warning.ts";
-import { countMissedEntries } from "./required-expectations.ts";
 import { collectSystemMetrics, measureFinalCopies } from "./run-metrics.ts";
-import { listSdkVersions } from "./sdk-versions.ts";
 import { selectChecks } from "./select-checks.ts";
-import { collectAffected, collectSystemFacts, findTimeline } from "./system-facts.ts";
+import { collectSystemFacts } from "./system-facts.ts";
 import { listUncheckedExpectations } from "./unchecked-expectations.ts";
+
 export interface SimulatedCase {
   readonly scenarioCase: Case;
   readonly assembled: Assembled;
@@ -178,87 +167,6 @@ export function buildCheckedResult(
   setFaultEffects(result, faultEffects);
   return result;
 }
-
-/** @param checked the result with its metrics, before any guard of the whole run changed it */
-export function collectFacts(
-  { scenarioCase, assembled, observers, stopped }: SimulatedCase,
-  { checkInputs: { history }, staleCause, weakReadCause, systemFacts }: Inspection,
-  { measures, clientFacts, outages, staleness, sideFacts, availability }: MeasuredHistory,
-  checked: CaseResult,
-  faultEffects: NonNullable<CaseFacts["faultEffects"]>,
-  listsEveryLag = false,
-) {
-  const curves = [
-    ...staleness.curves,
-    ...observers.recorders.flatMap((each) => each.curves?.() ?? []),
-  ];
-  const staleReads = summarizeStaleness(staleness.reads, staleCause, history.scopes?.rolledBack);
-  const missedFaults = countMissedEntries(scenarioCase, assembled);
-  const ineffectiveFaults = faultEffects.filter(({ affected }) => affected === 0).length;
-  const overwrites = measures.lostUpdates && countOverwrites(history, staleness.reads.stale);
-  const { lost } = assessDurability(history);
-  const tenants = listTenants(assembled);
-  const facts: CaseFacts = {
-    ...clientFacts,
-    ...systemFacts,
-    smallSamples: countSmallSamples(
-      history,
-      measures,
-      { sides: sideFacts, queries: staleness.queries },
-      staleness.reads,
-      availability.samples,
-    ),
-    ...(tenants.length > 0 && { tenants }),
-    ...(sideFacts.length > 0 && { sides: sideFacts }),
-    writes: summarizeWrites({ ...checked, measures, lost, weakReadCause, overwrites }),
-    ...(staleReads && { staleness: staleReads }),
-    ...(staleness.queries.length > 0 && { queries: staleness.queries }),
-    ...(missedFaults > 0 && { missedFaults }),
-    ...(ineffectiveFaults > 0 && { ineffectiveFaults }),
-    ...(faultEffects.length > 0 && { faultEffects }),
-    ...summarizeZones(history, staleness.reads.stale),
-    ...summarizeZoneLatencies(history),
-    ...observers.topology.facts(),
-    ...(!stopped && findAssumedValues({ ...clientFacts, ...systemFacts }, assembled)),
-    ...listSdkVersions(assembled.clientGroups),
-    ...(!stopped && measureThroughput(clientFacts, assembled)),
-  };
-  const fields = { facts, ...(curves.length > 0 && { staleness: curves }) };
-  const { recorders } = observers;
-  // After a counter was reset, equal values no longer identify its lost updates.
-  const updates = overwrites?.writes.length === measures.lostUpdates?.value && overwrites?.writes;
-  const additions = measures.lostSetAdditions?.value ? findCartAdditions(history).lost : [];
-  const { incidents, listRequests } = findIncidents({
-    staleCause: summarizeStaleness(staleness.reads, staleCause)?.cause,
-    ...((facts.throttling || facts.writes.losses.length > 0) &&
-      collectAffected(recorders, history, {
-        losses: {
-          "lost-updates": updates || [],
-          "lost-additions": additions.map(({ write }) => write),
-        },
-      })),
-    history,
-    result: { ...checked, ...fields },
-    outages,
-    listsEveryLag,
-    stale: [...staleness.reads.stale, ...staleness.staleQueries],
-    findTimeline: (lag) => findTimeline(recorders, lag),
-  });
-  if (incidents.length > 0) fields.facts = { ...facts, incidents };
-  return { fields, listRequests };
-}
-
-function measureThroughput({ requests }: Partial<CaseFacts>, { clientGroups, phases }: Assembled) {
-  if (!requests || !clientGroups.some(({ workload }) => workload.arrivals.kind === "closed"))
-    return {};
-  const start = Math.min(...clientGroups.map(({ from }) => from));
-  const end = Math.min(phases.loadEnds, Math.max(...clientGroups.map(({ until }) => until)));
-  return { throughput: (1e6 * requests.served) / (end - start) };
-}
-
-/** The clients of each Region of a global table are a tenant, although the user listed none. */
-const listTenants = ({ clientGroups }: Assembled): readonly string[] =>
-  clientGroups.flatMap(({ tenant, region }) => (region === undefined && tenant) || []);
 
 /** Builds a result that has only the checks and the evidence, which is all that a search stores. */
 export function buildResultWithoutMetrics(

@@ -43,7 +43,8 @@ function describeCase(
 ): string {
   const groups = prepared.assembled.clientGroups.map(listWorkloadFacts);
   const facts = groups[0]?.map((_, at) => listValues(groups.map((group) => group[at]!)));
-  const clients = groups.length > 1 ? ` of ${countOf(groups.length, "group")} of clients, per group` : "";
+  const clients =
+    groups.length > 1 ? ` of ${countOf(groups.length, "group")} of clients, per group` : "";
   const table = describeTable(prepared);
   const changed = settings.flatMap((it) => (it.isDefault ? [] : `${it.name}=${it.value}`));
   const sentences = [

@@ -312,3 +312,17 @@ test("a failure says why the system does not guarantee the property", (t) => {
     { message: /^The system does not guarantee this: .*ONE/m },
   );
 });
+
+test("an error that only the assembly of a draw finds names its key, as in buildScenario", (t) => {
+  for (const keys of [
+    { faults: [{ at: "100ms", crash: "storage-x-1" }] },
+    { faults: [{ at: "100ms", crash: "index-leader" }] },
+    { faults: [{ at: "100ms", crash: "index-leader", disabled: true }] },
+    { systems: "dynamo", faults: [{ at: "100ms", "step-down": "storage-a-1" }] },
+  ]) {
+    const description = { ...base, duration: "1s", ...keys };
+    const { message } = t.throws(() => buildScenario(description as never));
+    t.regex(message, /^faults\.0/);
+    t.true(t.throws(check(fc.constant(description))).message.includes(message), message);
+  }
+});

@@ -4,7 +4,7 @@ import { type Duration, seconds } from "../../sim/kernel/time.ts";
 import type { Scenario } from "../engine/scenario.ts";
 import { computeSettleTime } from "../engine/settle-time.ts";
 import { asObject, asObjectArray, type JsonObject } from "../inputs/parsing.ts";
-import { openDescription } from "../scenario-file/build-scenario.ts";
+import { openDescription, parsedDescriptions } from "../scenario-file/build-scenario.ts";
 import type { FileSetup } from "../scenario-file/file-setup.ts";
 import type { ParseScenarioOptions } from "../scenario-file/scenario-reader.ts";
 
@@ -68,15 +68,18 @@ function changeCases(
   change: (setup: FileSetup, recovery: Duration, index: number) => JsonObject,
 ): JsonObject {
   const opened = openDescription(description, options);
-  const { setups } = opened;
+  const { data, setups } = opened;
   const recovery = findRecoveryTime(opened);
   const apply = (own: JsonObject, index: number) => ({
     ...own,
     ...change(setups[index]!, recovery, index),
   });
-  return description.cases === undefined
-    ? apply(description, 0)
-    : { ...description, cases: asObjectArray(description.cases).map(apply) };
+  const changed =
+    data.cases === undefined
+      ? apply(data, 0)
+      : { ...data, cases: asObjectArray(data.cases).map(apply) };
+  parsedDescriptions.add(changed);
+  return changed;
 }
 
 let latest: { readonly deployment: string; readonly recovery: Duration } | undefined;

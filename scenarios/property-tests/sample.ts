@@ -1,6 +1,7 @@
 /** Runs one drawn value of a property test. */
 
 import type { Property } from "../../properties/contracts/property.ts";
+import { isSkipped } from "../../sim/faults/schedule.ts";
 import { acceptScenario, holds, type Scenario } from "../engine/scenario.ts";
 import { type FailedCheck, findFailedCheck } from "../engine/testing/check-failure.ts";
 import { formatAsFile } from "../engine/testing/printed-file.ts";
@@ -44,9 +45,25 @@ export function runSample(
   checks: readonly Property[],
   maxEvents?: number,
 ): Sample {
+  const sample = tryToRun(value, drawnSeed, checks, maxEvents);
+  if (isScenario(value)) return sample;
+  // The run has assembled the cases, but its errors name no key, and it leaves out skipped faults.
+  if (sample.kind !== "invalid" && !hasSkippedFault(sample.scenario)) return sample;
+  try {
+    completeDescription(value, false);
+    return sample;
+  } catch (error) {
+    return { kind: "invalid", error, formatFile: () => formatInvalid(value, drawnSeed, false) };
+  }
+}
+
+const hasSkippedFault = ({ faults, cases }: Scenario): boolean =>
+  cases.some((each) => (each.faults ?? faults).some(isSkipped));
+
+function tryToRun(...[value, drawnSeed, checks, maxEvents]: Parameters<typeof runSample>): Sample {
   let isValid = false;
   try {
-    const scenario = isScenario(value) ? value : completeDescription(value);
+    const scenario = isScenario(value) ? value : completeDescription(value, true);
     rejectFileVariation("everyScenarioHolds", scenario);
     isValid = true;
     const source = isScenario(value)
@@ -73,7 +90,7 @@ export function runSample(
 export const isScenario = (value: unknown): value is Scenario =>
   asObjectArray(asObject(value).cases).some(({ system }) => "deploy" in asObject(system));
 
-function completeDescription(value: unknown): Scenario {
+function completeDescription(value: unknown, skipsAssembly: boolean): Scenario {
   if (!isObject(value))
     throw new InputError(
       `the drawn value is ${JSON.stringify(value)}: expected a scenario description, such as { systems: "dynamodb" }`,
@@ -83,7 +100,7 @@ function completeDescription(value: unknown): Scenario {
     throw new InputError(
       `${repeats}: a draw is one run: draw these values with an arbitrary, or use everySeedHolds`,
     );
-  return buildDescription(fillInDuration(value), {});
+  return buildDescription(fillInDuration(value), {}, skipsAssembly);
 }
 
 /** A changed workload can exceed a limit, or contradict another key of the description. */

@@ -41,8 +41,13 @@ export const descriptionSources = new WeakMap<
   { readonly data: JsonObject; readonly options: ParseScenarioOptions }
 >();
 
-export function buildDescription(description: unknown, options: ParseScenarioOptions): Scenario {
-  const { text, data, document, read } = openDescription(description, options);
+/** @param skipsAssembly see `ScenarioSource` */
+export function buildDescription(
+  description: unknown,
+  options: ParseScenarioOptions,
+  skipsAssembly = false,
+): Scenario {
+  const { text, data, document, read } = openDescription(description, options, skipsAssembly);
   const scenario = finishScenario(read(), text, options);
   makeEditableAtOnce(scenario, { text, document, options });
   descriptionSources.set(scenario, { data, options });
@@ -52,12 +57,21 @@ export function buildDescription(description: unknown, options: ParseScenarioOpt
   });
 }
 
-export function openDescription(description: unknown, options: ParseScenarioOptions) {
+/** The data of opened descriptions, and their copies with other durations, need not be parsed again. */
+export const parsedDescriptions = new WeakSet<object>();
+
+export function openDescription(
+  description: unknown,
+  options: ParseScenarioOptions,
+  skipsAssembly = false,
+) {
   const text = toYaml(description);
-  const { data } = parseScenarioDocument(text, "buildScenario()");
+  const data = parsedDescriptions.has(description as object)
+    ? description
+    : parseScenarioDocument(text, "buildScenario()").data;
   const locate = (path: Path) => path.join(".") || "buildScenario()";
   const document = { data, locate, isFromCode: true } as const;
-  const { read, setups } = openAtOnce({ text, document, options });
+  const { read, setups } = openAtOnce({ text, document, options, skipsAssembly });
   return {
     read,
     document,

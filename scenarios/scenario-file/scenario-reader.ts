@@ -73,6 +73,8 @@ export interface ScenarioSource {
   readonly options: ReadOptions;
   /** Tests have validated the file, so loading it need not simulate its start. */
   readonly isValid?: boolean;
+  /** The caller runs the cases next, which finds the errors of `validateCase`, but not their keys. */
+  readonly skipsAssembly?: boolean;
 }
 
 export const defaultFileName = "scenario.yaml";
@@ -283,7 +285,7 @@ function readCase(opened: OpenedCase, modules: SystemModules): ParsedCase {
   const parsed = { scenario: built, notes, keys, uncut };
   if (source.isValid) return parsed;
   rejectMissingIndexes(faults, setup.table);
-  for (const [index, each] of cases.entries())
+  for (const [index, each] of source.skipsAssembly ? [] : cases.entries())
     validateCase(whole, each, faults, fields.workload ?? systems[index]!.file.entry);
   const hasPlacement = Object(fields.topology?.value).placement !== undefined;
   if (hasPlacement || !fields.faults || sizeError) return parsed;

@@ -36,7 +36,7 @@ import { checkCutOff, checkEqualHistories } from "./outage-oracles.test-helper.t
 import { checkOutcome } from "./outcome-oracle.test-helper.ts";
 import { checkOverload } from "./overload-oracle.test-helper.ts";
 import { checkCharts } from "./page-oracle.test-helper.ts";
-import { checkPropertyPage } from "./property-oracle.test-helper.ts";
+import { checkDeferredResult, checkPropertyPage } from "./property-oracle.test-helper.ts";
 import { checkSameVerdict } from "./same-verdict-oracle.test-helper.ts";
 import { checkThreads } from "./thread-oracle.test-helper.ts";
 
@@ -281,5 +281,5 @@ export const rerunOracles: Readonly<Record<string, RerunOracle>> = {
   copy: checkCopy,
   overload: combine(checkOverload, checkBurst),
   limits: combine(checkLimitFlags, checkMinimalRun),
-  property: checkPropertyPage,
+  property: combine(checkPropertyPage, checkDeferredResult),
 };

@@ -107,7 +107,7 @@ test("each case of a file is a column with the fingerprint of its run [slow]", a
   t.like((await read("run --system dynamo")).cases, [{ system: "dynamo" }, { system: "dynamo" }]);
 });
 
-test("a case that no plan supports makes the advice, and an outcome with a limit, unknown [slow]", async (t) => {
+test("a case that no plan supports makes the advice unknown, but a run measures its workers [slow]", async (t) => {
   const type = createCli(t, {
     "f.yaml": `systems: [dynamodb]
 table: { wcu: 100 }
@@ -119,7 +119,7 @@ cases:
   });
   t.regex(JSON.parse((await type("advise f.yaml --json")).out).answer, /^Unknown\..*\bload\b/);
   const limit = "--set expect.metrics.requestsThrottled.max=0";
-  t.regex((await type(`run f.yaml --seed 1 --no-report ${limit}`)).out, /^outcome: \?/m);
+  t.regex((await type(`run f.yaml --seed 1 --no-report ${limit}`)).out, /^verdict: holds/m);
 });
 
 test("the compared case of a demonstration rejects expectations", async (t) => {

@@ -33,8 +33,8 @@ How long do writes stop when a replica fails?
 
   setup  DynamoDB (strong reads), 60 requests/s for 6 s. In "leader crash",
          from 1 s to 5 s, the leader crashed. Other cases have other faults.
-  note   Requests failed on 20 of 20 seeds (at most 66.5 %). Worst case: leader
-         crash, lease=4s.
+  note   Requests failed on 20 of 20 seeds (at most 66.5 %). Worst case:
+         leader crash, lease=4s.
   note   leader crash: the failover time is assumed (settings
          failureDetectionTimeout, leaderLease)
 

@@ -51,3 +51,12 @@ test("a role is named in place of its zone only if the cases have it in differen
   t.is(format(createCases("b")), "A and B. From 1 s to 3 s, the leader's zone failed.");
   t.regex(format(createCases("b"), "full")!, /"x", .* zone a failed\. In "y", .* zone b failed\.$/);
 });
+
+test("the duration of a constant load does not follow another case's phases", (t) => {
+  const phases = "10 requests/s for 1 s, then 80 for 1 s";
+  const cases = [
+    { ...createCase("a", "A"), load: "40 requests/s", duration: "2 s" },
+    { ...createCase("b", "A"), load: phases },
+  ];
+  t.is(format(cases), `A, 40 requests/s for 2 s, or ${phases}. No faults.`);
+});

@@ -27,14 +27,9 @@ export function formatSetupLine(
   noun = "case",
 ) {
   if (cases.length === 0) return undefined;
-  const list = (key: "load" | "duration") => [...new Set(cases.flatMap((each) => each[key] ?? []))];
-  const [loads, durations] = [list("load"), list("duration")];
-  const load = loads.length > 2 ? `a load that differs by ${noun}` : loads.join(" or ");
   const subject = [
     joinWithAnd([...groupBy(cases, ({ database }) => database)].map(describeDatabase)),
-    load && durations.length > 0 && durations.length <= 2
-      ? `${load} for ${durations.join(" or ")}`
-      : load,
+    describeLoads(cases, noun),
     cases.every(({ hasNoRetries }) => hasNoRetries) && "no retries",
   ];
   const faults = new Set([
@@ -49,6 +44,24 @@ export function formatSetupLine(
     ...(faults.size > 0 ? faults : ["No faults."]),
     ...describeAssumptions(cases),
   ].join(" ");
+}
+
+function describeLoads(cases: readonly LabeledSetup[], noun: string): string {
+  const list = (key: "load" | "duration", own = cases) => [
+    ...new Set(own.flatMap((each) => each[key] ?? [])),
+  ];
+  const durations = list("duration");
+  const length =
+    durations.length > 0 && durations.length <= 2 ? ` for ${durations.join(" or ")}` : "";
+  if (list("load").length > 2) return `a load that differs by ${noun}${length}`;
+  // The text of phases or of a script has its own durations.
+  const [timed, others] = [true, false].map((hasDuration) =>
+    list(
+      "load",
+      cases.filter(({ duration }) => (duration !== undefined) === hasDuration),
+    ).join(" or "),
+  );
+  return [timed && timed + length, others].filter(Boolean).join(", or ");
 }
 
 /** Examples: "MongoDB (w:1 or majority writes, local reads)", and "Cassandra (ONE)" for both. */

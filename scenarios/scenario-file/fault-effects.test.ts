@@ -6,6 +6,7 @@ import { assembleFirst, runFirst } from "../engine/runner/fault-timeline.test-he
 import { everySeedHolds } from "../engine/testing/every-seed-holds.ts";
 import { simulate } from "../engine/testing/simulate.ts";
 import { buildScenario } from "./build-scenario.ts";
+import { runFile } from "./run-file.test-helper.ts";
 import { parseScenario } from "./scenario-file.ts";
 
 /** The first fault is on line 5, and the first leader is storage-a-1. */
@@ -191,5 +192,20 @@ test("index-leader works on every database of a file with an index [slow]", asyn
   await t.notThrowsAsync(parseTarget("index-leader", "dynamodb, mongodb, cassandra, postgres"));
   await t.throwsAsync(parseTarget("index-leader:by-stat", "mongodb"), {
     message: /^f\.yaml:5:.* the nearest is "by-state"/,
+  });
+});
+
+test("the leader of a partition that has had no write hands over at a restart", async (t) => {
+  const { result } = await runFile(`systems: dynamodb
+workload: { rate: 20/s, writes: 100% }
+faults: [{ at: 1ms, restart: leader }]
+duration: 1s
+expect: { maxOutage: 300ms }`);
+  t.is(result.verdict, "holds", result.sentence);
+});
+
+test("a misspelled follower with a number gets its name", async (t) => {
+  await t.throwsAsync(runFile("systems: dynamodb\nfaults: [{ at: 1s, crash: folower-2 }]"), {
+    message: /the nearest is "follower-2"/,
   });
 });

@@ -13,6 +13,13 @@ export const machineRoleNames = [
   ...["followers", "secondaries", "standbys", "index-leader", "index-leaders"],
 ];
 
+/** Lists the followers with the numbers that these names end in, such as "follower-2". */
+export const listNumberedFollowers = (names: readonly string[]): readonly string[] =>
+  names.flatMap((name) => {
+    const [number] = /-[1-9]\d*$/.exec(name) ?? [];
+    return number ? ["follower", "secondary", "standby"].map((role) => role + number) : [];
+  });
+
 export const zoneRoleNames = ["leader-zone", "leader-region"];
 
 /** Every zone that the fault does not name elsewhere. */

@@ -12,6 +12,7 @@ import { listKnownKeys } from "../../../../sim/client/workload/keys.ts";
 import { isRecorded } from "../../../../sim/client/workload/workload.ts";
 import { FaultError } from "../../../../sim/faults/fault-error.ts";
 import {
+  listNumberedFollowers,
   machineRoleNames,
   otherZonesNames,
   parseRoleName,
@@ -138,6 +139,7 @@ export class FaultPlaces {
         ...new Set([
           ...this.listNames(this.machines, written),
           ...machineRoleNames,
+          ...listNumberedFollowers(written),
           ...groupNames,
           ...machineNames,
         ]),

@@ -97,6 +97,8 @@ function initializeEstablished(state: ReplicaState, at: LocalTime): void {
   // All followers start out covered by node heartbeats, so they need no group heartbeats.
   state.covered = [...state.peers];
   syncProgress(state, at);
+  // They have also acknowledged the initial log, so a partition without writes can hand over.
+  for (const progress of state.progress.values()) progress.persisted = state.log.last;
 }
 
 function readDisk(

@@ -38,7 +38,7 @@ export function runMetricCheck(
     const finding = runCheck(check, toCheckInput(measures, facts?.metricScope), earlier, facts);
     if (finding.verdict !== "unknown" && prefixErrors[0]) throw new MetricUseError(prefixErrors[0]);
     const isBlind = readMetrics.size > 0 && ![...readMetrics.values()].includes(true);
-    if (finding.verdict !== "holds" || !isBlind) return finding;
+    if (finding.verdict === "unknown" || !isBlind) return finding;
     const reason = `the run has no value of ${joinWithAnd([...readMetrics.keys()])}`;
     return { verdict: "unknown", checked: 0, reason };
   } catch (error) {

@@ -1,7 +1,7 @@
 import test from "ava";
 import * as fc from "fast-check";
 import { defineInvariant } from "../../properties/contracts/invariant.ts";
-import { defineHistoryCheck } from "../../properties/contracts/property.ts";
+import { defineHistoryCheck, defineMetricCheck } from "../../properties/contracts/property.ts";
 import { DrawSource } from "./draw-source.ts";
 import { everyScenarioHolds } from "./fixed-seed.test-helper.ts";
 import type { GeneratedOptions } from "./generated-options.ts";
@@ -74,4 +74,33 @@ test("fc.pre is an error that says where to filter", (t) => {
   t.throws(() => everyScenarioHolds(fc.constant(small).map(skip)), {
     message: /^the arbitrary called fc\.pre\(\).*: filter the arbitrary instead/,
   });
+});
+
+test("a kept path whose draw now passes does not hide the failure of another draw [slow]", (t) => {
+  const pauses = fc.nat(3_000).map((length) => ({
+    systems: "dynamodb-partition",
+    workload: { rate: "20/s", writes: "100%" },
+    faults: [{ at: "200ms", pause: "leader", for: `${100 + length}ms` }],
+    duration: "4s",
+    expect: { maxOutage: "900ms" },
+  }));
+  const find = (options: GeneratedOptions) =>
+    t.throws(() => everyScenarioHolds(pauses, { runs: 5, shrinkBudget: 0, ...options })).message;
+  // The first candidate of a number is 0, which pauses the leader for only 100 ms.
+  t.is(find({ path: "0:0" }), find({}));
+});
+
+test("a check of metrics that have no value is unknown, whatever it returns", (t) => {
+  for (const verdict of ["holds", "broken"] as const) {
+    const check = defineMetricCheck({
+      name: "fast-reads",
+      statement: "Reads are fast.",
+      source: "a test",
+      check: ({ metrics }) => ({ verdict, checked: 1, reason: `${metrics.readLatencyP99}` }),
+    });
+    const writes = { ...small, workload: { rate: "20/s", writes: "100%" }, seed: 1 };
+    t.throws(() => everyScenarioHolds(fc.constant(writes), { runs: 1, checks: [check] }), {
+      message: /fast-reads is unknown .* no value of readLatencyP99/,
+    });
+  }
 });

@@ -45,8 +45,21 @@ export function everyScenarioHolds(
   withShortStack(() => {
     validateInput(scenarios, options);
     const write = host?.openPage(options);
-    new PropertySearch(new DrawSource(scenarios, options, host?.readSeed), host).run(write);
+    const open = (changes?: GeneratedOptions) =>
+      new DrawSource(scenarios, { ...options, ...changes }, host?.readSeed);
+    const source = open();
+    new PropertySearch(hasStalePath(source) ? open({ path: "" }) : source, host).run(write);
   });
+}
+
+/**
+ * Whether the path names a shrunk draw that no longer fails. Only other shrunk values of that draw
+ * follow it, so a search from there would test far less than one without a path.
+ */
+function hasStalePath(source: DrawSource): boolean {
+  if (!source.options.path.includes(":")) return false;
+  const [draw] = source.listDraws();
+  return isPassed(new UnguaranteedPasses().challenge(source.run(draw!.value, draw!.seed)));
 }
 
 const addedReadBackNote =

@@ -68,6 +68,6 @@ export function validateInput(scenarios: unknown, options: GeneratedOptions): vo
       );
   if (!Array.isArray(checks) || checks.some((check) => typeof check?.kind !== "string"))
     throw new RangeError(
-      "invalid checks: expected a list such as [defineHistoryCheck({ … })]; names belong in expect.holds",
+      "invalid checks: expected a list such as [defineHistoryCheck({ … })], without holds(); names belong in expect.holds",
     );
 }

@@ -20,6 +20,13 @@ test("a fragment matches the shortest name that contains it", (t) => {
   t.is(findNearestName("ea", names), undefined);
 });
 
+test("several words match the shortest name that has them, in any order", (t) => {
+  const metrics = ["writeLatencyWithFailuresP99", "writeLatencyP99", "readLatencyP99"];
+  for (const input of ["p99WriteLatency", "writeP99", "p99_write"])
+    t.is(findNearestName(input, metrics), "writeLatencyP99");
+  t.is(findNearestName("writeCost", metrics), undefined);
+});
+
 test("a name that is not close to any valid name has no match", (t) => {
   t.is(findNearestName("split", names), undefined);
   t.is(findNearestName("", names), undefined);

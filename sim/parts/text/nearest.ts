@@ -30,7 +30,19 @@ export function findNearestName(input: string, valid: readonly string[]): string
         [best, bestDistance] = [name, edits];
     }
   }
-  return best ?? findShortestContaining(word, valid);
+  return best ?? findShortestContaining(word, valid) ?? findShortestWithWords(input, valid);
+}
+
+const splitWords = (name: string): readonly string[] =>
+  name.split(/[^a-zA-Z\d]+|(?<![A-Z])(?=[A-Z])/).map((word) => word.toLowerCase());
+
+/** Matches several words in any order: "p99Write" matches "writeLatencyP99". */
+function findShortestWithWords(input: string, valid: readonly string[]): string | undefined {
+  const words = splitWords(input);
+  if (words.length < 2) return undefined;
+  return valid
+    .filter((name) => words.every((word) => splitWords(name).includes(word)))
+    .sort((one, other) => one.length - other.length)[0];
 }
 
 /**

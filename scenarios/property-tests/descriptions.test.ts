@@ -272,7 +272,7 @@ test("errors keep their fields, but do not print them", async (t) => {
     seed: failure.seed,
     result: { verdict: "broken" },
   });
-  t.is(simulate(failure.shrunk, { seed: failure.seed }).verdict, "broken");
+  t.like(simulate(failure.shrunk), { verdict: "broken", seed: failure.seed });
   const typo = await t.throwsAsync(parseScenario("systems: dynamodb\nworkloda: {}\n"));
   t.like(typo, { path: ["workloda"] });
   for (const error of [failure, typo]) {

@@ -42,7 +42,7 @@ export class CheckFailure extends Error {
   readonly seed: number;
   /** The setting overrides, including the injected bug. */
   readonly settings: Readonly<Record<string, string>>;
-  /** The original failing run. */
+  /** The failing run. In `everyScenarioHolds`, it is that of the printed counterexample. */
   readonly result: RunResult;
   readonly #findShrunk: () => Scenario;
   #shrunk: Scenario | undefined;
@@ -66,15 +66,18 @@ export class CheckFailure extends Error {
     hideFields(this, "name", "property", "seed", "settings", "result");
     this.#findShrunk = () => {
       const shrunk = hasShrunkFile ? shrinkFailure(target, row, budget) : shown;
-      return shrunk
+      const found = shrunk
         ? scriptedScenario(scenario, chosen, shrunk.script, row.name)
         : failedRun.scenario;
+      // With another seed, it could pass as a regression test.
+      return found.file ? { ...found, file: { ...found.file, seed } } : found;
     };
   }
 
   /**
-   * The minimal scenario that still fails with the same seed and settings. It can be run directly
-   * or kept as a regression test. If shrinking was not possible, this is the original scenario.
+   * The minimal scenario that still fails, as in `simulate(shrunk, { seed, settings })`. One from a
+   * file or a description has that seed as its default. If shrinking was not possible, this is the
+   * failing scenario itself.
    */
   get shrunk(): Scenario {
     return (this.#shrunk ??= this.#findShrunk());

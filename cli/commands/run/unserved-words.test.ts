@@ -72,7 +72,7 @@ test("a table does not hide the items that successful batches left unprocessed [
   const cases = [1, 10].map((it) => ({ name: `n${it}`, client: { batchAttempts: it } }));
   const { text, read } = await run(t, JSON.stringify({ ...batches, cases }), "--seed=1", "--out=o");
   t.regex(text, /setup DynamoDB, 130 requests\/s for 4 s/);
-  t.regex(text, / n1 – [\d.]+ % left /);
+  t.regex(text, / n1 batchAttempts: 1 [\d.]+ % left /);
   const single = await run(t, JSON.stringify(batches), ...once);
   t.regex(single.text, /left unprocessed; cannot last: .* 565 of 575 served, 10 left unprocessed /);
   t.regex(text, /left unprocessed \(throttled within batches that succeeded, at the table's/);

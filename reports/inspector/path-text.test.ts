@@ -66,7 +66,7 @@ faults:
   - { at: 3s, partition: [a, [b, c]], for: 18s }
   - { at: 2s, packet-loss: 1%, between: [b, c], for: 20s }
 duration: 28s`);
-  t.regex(explain(59), /driver-c waited until the message “hello-reply” from storage-a-1/);
+  t.regex(explain(59), /driver-c waited until the message “hello-reply” from storage-b-1/);
 });
 
 test("a wait names the fault that held the awaited message", async (t) => {

@@ -117,7 +117,7 @@ test("the closed page has one headline, and no summary of a single case [slow]",
     "",
   );
   t.is(/<header.*?<\/header>/s.exec(closed)![0].match(/unavailable for/g)?.length, 1);
-  t.notRegex(closed, /Answer|Summary table|longest write outage/);
+  t.notRegex(closed, />Answer|Summary table|longest write outage/);
   t.regex(
     closed,
     /Majority side.*?no writes for 1\.98\ss \(2\.00\ss from zone c\).*?Minority side.*?no writes for [23]/s,

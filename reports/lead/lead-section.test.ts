@@ -19,6 +19,6 @@ test("the lead picture draws every system of a file [slow]", async (t) => {
   for (const picture of ["animation", "availability"] as const) {
     const lead = renderLeadSection({ ...result, lead: { ...result.lead, picture } }, views)!;
     t.is(lead.picture, picture);
-    t.is(new Set(lead.content.markup.match(/<h3>dynamodb \(lease \ds/g)).size, 3);
+    t.is(new Set(lead.content.markup.match(/<h3>dynamodb:strong \(lease \ds/g)).size, 3);
   }
 });

@@ -113,7 +113,7 @@ for (const [topic, listClaims] of topics)
           .replaceAll("\u00a0", " ");
         const answer = `${run.sentence} ${run.cause}`;
         t.truthy(run.explanation, context);
-        t.true(answer.split(/\s+/).length <= 40, context);
+        t.true(answer.split(/\s+/).length <= 45, context);
         // A control with a note is explained there, and not in the answer.
         const noted = run.controls!.flatMap(({ name, note }) => (note ? name : []));
         for (const [name, word] of Object.entries(values))

@@ -78,7 +78,10 @@ export function measureZones(
 const getWait = ({ invoked, completed }: Operation): number => (completed ?? Infinity) - invoked;
 
 const findMedianWait = (attempts: readonly Operation[]): number =>
-  quantile(new Float64Array(attempts.map(getWait)).sort(), 0.5);
+  quantile(
+    new Float64Array(attempts.map(getWait)).sort((one, other) => one - other),
+    0.5,
+  );
 
 /**
  * Returns the attempts that no recovery followed, and the length of each late attempt's outage. That

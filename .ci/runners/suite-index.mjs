@@ -1,4 +1,4 @@
-/** Checks that the index of a suite has every property, under each test runner. */
+/** Checks that the index of a suite has every property, under each test runner and its name filter. */
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
@@ -18,6 +18,8 @@ const runners = {
     [...jest, "--injectGlobals=false", "--testTimeout=120000"],
   ],
 };
+
+const filterFlags = { node: "--test-name-pattern", ava: "--match", vitest: "-t", jest: "-t" };
 
 /** All properties have one title and one definition site, which is not in a test file. */
 const formatSharedModule = (library) => `
@@ -46,13 +48,17 @@ function checkRunner(name, library, [program, ...words]) {
       `${root}/${path}`,
       `import { property } from "../property.mjs";\n${limits.map((max) => `property("${max}", "${max}");`).join("\n")}`,
     );
-  const run = (folder, status) => {
+  const run = (folder, status, ...filter) => {
     const env = {
       ...process.env,
       QUORATE_REPORT_DIR: `${root}/reports`,
       NODE_OPTIONS: "--experimental-vm-modules",
     };
-    const result = spawnSync(program, words, { cwd: `${root}/${folder}`, env, encoding: "utf8" });
+    const result = spawnSync(program, [...words, ...filter], {
+      cwd: `${root}/${folder}`,
+      env,
+      encoding: "utf8",
+    });
     assert.equal(result.status, status, `${name}: ${result.stdout}${result.stderr}`);
   };
   const read = (page) => readFileSync(`${root}/reports/${page}`, "utf8");
@@ -76,6 +82,14 @@ function checkRunner(name, library, [program, ...words]) {
   const passing = ["bank/test/注文.test.mjs", "held", "shop/test/検索.test.mjs", "held"];
   assert.deepEqual(readIndex(), ["shop/test/注文.test.mjs", "failed", "held", ...passing], name);
   assert.match(read("index.html"), /4 properties: 1 failed, 3 held/, name);
+
+  // AVA does not name the running test, so a property of a shared module gets a second row.
+  const repeated = library === "ava" ? ["held"] : [];
+  for (let count = 0; count < 2; count += 1) {
+    run("shop", 0, filterFlags[program], "1s");
+    const rows = ["shop/test/注文.test.mjs", "failed", "held", ...repeated, ...passing];
+    assert.deepEqual(readIndex(), rows, `${name} with a filter`);
+  }
 
   renameSync(`${root}/shop/test/注文.test.mjs`, `${root}/shop/test/購入.test.mjs`);
   writeTest("shop/test/購入.test.mjs", "1s");

@@ -2,6 +2,7 @@ import { execFile } from "node:child_process";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import test, { type ExecutionContext } from "ava";
 import * as fc from "fast-check";
@@ -273,6 +274,48 @@ test("the index lists the latest run of each test file, also from parallel proce
   t.deepEqual(listRows(), [...others, "a.test.mjs", "5s: ✔ held on all 2 draws"]);
   t.regex(readIndex().get(".result"), /3 properties: 1 without a verdict, 2 held/);
 });
+
+for (const [runner, library, command, filter] of [
+  ["node:test", "node:test", ["--test"], "--test-name-pattern"],
+  [
+    "AVA",
+    import.meta.resolve("ava"),
+    [fileURLToPath(new URL("node_modules/.bin/ava", root))],
+    "--match",
+  ],
+] as const) {
+  test(`with a name filter of ${runner}, the index keeps the properties that did not run [slow]`, async (t) => {
+    const folder = createFolder(t);
+    writeFileSync(join(folder, "package.json"), "{}");
+    async function runTests(limits: Record<string, number>, ...flags: string[]) {
+      const tests = Object.entries(limits).map(
+        ([name, max]) => `test("${name}", (t) => {
+  try { everyScenarioHolds(create(${max}), { runs: 1, shrinkBudget: 0 }); } catch {}
+  t.pass?.();
+});`,
+      );
+      const source = `import test from "${library}";
+import * as fc from "${import.meta.resolve("fast-check")}";
+import { everyScenarioHolds } from "${new URL("dist/api/index.js", root)}";
+const create = (max) => fc.constant({ ...${JSON.stringify(base)}, duration: "1s", expect: { metrics: { requests: { max } } } });
+${tests.join("\n")}`;
+      writeFileSync(join(folder, "a.test.mjs"), source);
+      const env = { ...process.env, QUORATE_REPORT_DIR: "reports" };
+      await promisify(execFile)(process.execPath, [...command, ...flags, "a.test.mjs"], {
+        cwd: folder,
+        env,
+      });
+      const { rows } = read(join(folder, "reports/index.html"));
+      return rows.slice(1).map(([, result]) => /held|failed/.exec(result!)![0]);
+    }
+    t.deepEqual(await runTests({ one: 1, two: 1, old: 1 }), ["failed", "failed", "failed"]);
+    const fixed = { added: 99, one: 1, two: 99 };
+    t.deepEqual(await runTests(fixed, filter, "two"), ["failed", "held", "failed"]);
+    t.deepEqual(await runTests(fixed, filter, "added"), ["failed", "held", "failed", "held"]);
+    t.deepEqual(await runTests({ one: 1 }), ["failed"]);
+    t.deepEqual(await runTests({ one: 99 }, filter, "one"), ["held"], "no deleted test returns");
+  });
+}
 
 test.serial(
   "a property's page and the index open with their answers [needs chromium]",

@@ -23,11 +23,16 @@ export function findTestFile(): string | undefined {
   return file?.startsWith("file:") ? fileURLToPath(file) : file;
 }
 
+/** Returns the path of AVA's worker script, if that is what runs this code. */
+export function findAvaWorker(): string | undefined {
+  const [, script = ""] = process.argv;
+  return /[\\/]ava[\\/]lib[\\/]worker[\\/]/.test(script) ? script : undefined;
+}
+
 /** Loads AVA only in one of its own workers, where it is already running. */
 function findAvaFile(): string | undefined {
-  const [, script = ""] = process.argv;
-  const isAvaWorker = /[\\/]ava[\\/]lib[\\/]worker[\\/]/.test(script);
-  return isAvaWorker ? createRequire(script)("ava").default.meta.file : undefined;
+  const worker = findAvaWorker();
+  return worker && createRequire(worker)("ava").default.meta.file;
 }
 
 /** Outside a test, and before Node.js 26.1, only a process that runs one test file knows it. */

@@ -178,7 +178,7 @@ module.exports = {
       ["^reports/"],
       [
         "^(properties|scenarios)/",
-        "^properties/(results|metrics|facts|outcome|study|fault-matrix|capacity)/",
+        "^properties/(results|metrics|facts|outcome|failure-timeline|study|fault-matrix|capacity)/",
       ],
       "Add what the report lacks to properties/results.",
     ),

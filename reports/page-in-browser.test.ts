@@ -86,7 +86,7 @@ function pageWithManyCases(): string {
   return renderReport({
     result: { ...result, cases: cases.map((each) => each.result) },
     cases,
-    leastRun: leastRun!,
+    leastRun: { ...leastRun!, case: cases[0]!.result.name },
   });
 }
 
@@ -171,8 +171,7 @@ test.serial(
 );
 
 test.serial("a link opens the case and the panel of its target [needs chromium]", async (t) => {
-  const recording = sampleDrift("broken");
-  const text = renderReport({ ...recording, leastRun: getViolation().leastRun! });
+  const text = renderReport(sampleDrift("holds"));
   const targets: readonly (readonly [fragment: string, id?: string])[] = [
     ["t=12.480", selectTimeline(1)],
     ["case-1-numbers"],
@@ -237,7 +236,6 @@ for (const [what, render] of pages) {
       for (const [name, look] of Object.entries(looks)) {
         const { page, errors, requests } = await open(t, text, look);
         await page.getByRole("button", { name: "Expand all" }).click();
-        for (const why of await page.locator("#why > summary").all()) await why.click();
         t.deepEqual(await findAccessibilityViolations(page), [], name);
         t.deepEqual({ errors, requests }, { errors: [], requests: [] }, name);
         const sideways = await page.evaluate(
@@ -247,16 +245,20 @@ for (const [what, render] of pages) {
       }
 
       const { page } = await open(t, text);
-      const height = await getHeight(page);
+      // The timeline of a failure is open, and has its own limits on its rows.
+      const timeline = await page.evaluate<number>(
+        'document.querySelector("#why")?.offsetHeight ?? 0',
+      );
+      const height = (await getHeight(page)) - timeline;
       t.log(`${height} px`);
       t.true(height <= 3_500, `the page is ${height} px high`);
       const answer = await page.locator(".result").boundingBox();
       t.true(answer !== null && answer.y + answer.height < 930, "the first screen has the answer");
       if (what === "long words") return;
       const tops = await page
-        .locator(".in-cell, #incidents .canvas, #lead .canvas, #film")
+        .locator(".in-cell, #incidents .canvas, #lead .canvas, #film, #why")
         .evaluateAll((all) => all.map((each) => each.getBoundingClientRect().top));
-      t.true(Math.min(...tops) < 930 - 60, "and a picture");
+      t.true(Math.min(...tops) < 930 - 60, "and a picture, or the timeline of a failure");
     },
   );
 }

@@ -21,13 +21,13 @@ import { renderBillSection } from "./panels/bill.ts";
 import { renderCaseSection } from "./panels/case-section.ts";
 import { renderCaseSwitcher } from "./panels/case-switcher.ts";
 import { renderDefaults } from "./panels/configuration.ts";
-import { renderFailureExplanation } from "./panels/failure-panel.ts";
+import { renderFailurePanel } from "./panels/failure-panel.ts";
 import { renderRawResults } from "./panels/raw-results.ts";
 import { type Markup, markup } from "./text/escape.ts";
 import { type CaseView, createCaseView } from "./viewer/case-view.ts";
 
 /**
- * Renders the report of a run: the answer and its picture first, then the collapsed details of each
+ * Renders the report of a run: the answer, the timeline of a failed check and the picture, then the collapsed details of each
  * case. With `reportOnly`, the page does not link to the history and trace files.
  */
 export function renderReport(
@@ -44,9 +44,9 @@ export function renderReport(
   const hasFiles = options?.navigation === undefined && recording.inputs?.pageName === undefined;
   const content = [
     renderRunSummary(result, cases, recording.inputs),
+    renderFailurePanel(recording),
     lead?.content,
-    recording.leastRun && renderFailureExplanation(recording.leastRun, result),
-    renderReplay(result, recording.inputs),
+    renderReplay(result, recording.inputs, lead?.example),
     renderDetails(recording, cases, lead),
     renderRunFacts(result, options?.reportOnly === true, hasFiles, recording.inputs),
     footer,

@@ -24,6 +24,7 @@ module.exports = {
     facts: "what happened to the clients: incidents, losses and their causes",
     checks: "the checks that apply to any system, such as linearizability",
     outcome: "the sentences and scorecard cells that describe a run",
+    "failure-timeline": "the faults, status changes and requests that led to a failed check",
     "conflict-examples": "selects the conflicting transactions and versions that a report shows",
     study: "statistics over seeds and varied values",
     "fault-matrix": "classifies the results of `--faults each`",

@@ -31,7 +31,13 @@ import { isCountedAsLoss } from "./losses.ts";
 import { getNotableLag, listNotableLags } from "./notable-lags.ts";
 import { listServiceIncidents } from "./service-incidents.ts";
 import { staleCauses } from "./staleness.ts";
-import { describeViolation, hasInjectedBug, listViolatedChecks } from "./violated-checks.ts";
+import {
+  describeViolation,
+  hasFailedUnexpectedly,
+  hasInjectedBug,
+  isLimit,
+  listViolatedChecks,
+} from "./violated-checks.ts";
 
 interface IncidentInputs extends IncidentEvidence {
   readonly history: History;
@@ -157,7 +163,8 @@ function draftViolations({ history, result }: IncidentInputs): readonly Incident
   const { appliedTwice, losses } = facts.writes;
   // Several checks can prove the same violation. The first one is the most informative.
   const proofs = groupBy(
-    listViolatedChecks(result),
+    // The harm that broke a limit is already an incident: see limit-causes.ts.
+    listViolatedChecks(result).filter((check) => !(isLimit(check) && hasFailedUnexpectedly(check))),
     (check) => `${describeViolation(check)} ${check.expected}`,
   );
   const drafts = Array.from(proofs.values(), ([first]) => first!)

@@ -10,6 +10,25 @@ export type CheckedCase = Pick<CaseResult, "properties"> & Partial<Pick<CaseResu
 export const isPrediction = ({ kind }: Pick<PropertyResult, "kind">): boolean =>
   kind === "figure" || kind === "sometimes";
 
+/** A limit compares a number, which a smaller run can miss for another reason. */
+export const isLimit = ({ kind, isNumeric }: PropertyResult): boolean =>
+  kind === "figure" || isNumeric === true;
+
+export const hasFailedUnexpectedly = ({ verdict, expected }: PropertyResult): boolean =>
+  verdict === "broken" && expected === "holds";
+
+/**
+ * Lists the failed checks that a timeline can explain, those that clients saw first. A missing
+ * event ("sometimes") has no timeline.
+ */
+export const listFailuresToExplain = (cases: readonly CaseResult[]) =>
+  cases
+    .flatMap((result, index) => result.properties.map((check) => ({ result, check, index })))
+    .filter(({ check }) => hasFailedUnexpectedly(check) && !isLimit(check) && !isPrediction(check))
+    .sort(
+      (one, other) => Number(other.check.kind === "history") - Number(one.check.kind === "history"),
+    );
+
 export const hasInjectedBug = ({ settings = [] }: Pick<CheckedCase, "settings">): boolean =>
   settings.some(({ name }) => name === "bug");
 

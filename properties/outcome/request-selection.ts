@@ -1,6 +1,7 @@
 /** Chooses the requests that a report describes if it cannot describe them all. */
 
 import type { Operation } from "../../sim/client/history.ts";
+import { listLimitCauses } from "../facts/limit-causes.ts";
 import { listWorkloadOperations } from "../metrics/workload-operations.ts";
 import type { CaseRecording } from "../results/run-result.ts";
 
@@ -17,7 +18,7 @@ function sampleEvenly<Item>(items: readonly Item[], count: number): Item[] {
 }
 
 /**
- * Returns the attempts of each chosen request, by priority: the examples of checks and incidents,
+ * Returns the attempts of each chosen request, by priority: the examples of checks, limits and incidents,
  * which are always included, then affected requests, then the others.
  */
 export function selectRequests(
@@ -30,6 +31,7 @@ export function selectRequests(
     ids.flatMap((id) => [id, relatedWrites?.missed[id] ?? relatedWrites?.replacedBy[id] ?? id]);
   const examples = withRelated([
     ...result.properties.flatMap((check) => check.operations.slice(0, maxWitnesses)),
+    ...listLimitCauses(source).flatMap(({ worst }) => worst?.last.request ?? []),
     ...(result.facts.incidents ?? []).flatMap((incident) => incident.examples),
   ]);
   const workload = listWorkloadOperations(operations);

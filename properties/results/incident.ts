@@ -3,7 +3,7 @@
 import type { FailureCause } from "../../sim/client/request-classes.ts";
 import type { LagFacts, ResourceName, ThrottlingFacts } from "./table-facts.ts";
 
-/** "failures" are unserved requests outside any outage or throttling. A "violation" is any other failed check. */
+/** "failures" are unserved requests outside any outage or throttling. A "violation" is any other failed check, but no broken limit. */
 export type IncidentKind =
   "loss" | "violation" | "outage" | "throttling" | "failures" | "lag" | "stale-reads";
 

@@ -1,19 +1,21 @@
-import type { Operation } from "../../sim/client/history.ts";
+/** One line in the timeline of a failure. */
+export interface TimelineEntry {
+  /** Simulated time in microseconds. */
+  readonly at: number;
+  /** "fault" includes operator steps. "evidence" is a request that the failed check cites. */
+  readonly kind: "fault" | "status" | "request" | "evidence" | "failure";
+  readonly text: string;
+  /** An explanation for pages, such as the roles of a fault's machines or the meaning of a status. */
+  readonly note?: string;
+}
 
-/**
- * The smallest run found that still fails a check or misses a limit, with the requests, faults and
- * settings it needs. Times are in microseconds.
- */
+/** The smallest run found that still fails a check, with the requests, faults and settings it needs. */
 export interface MinimalRun {
   readonly case: string;
   readonly property: string;
   readonly reason: string;
-  /** A rerun without the injected bug, or without the faults and operator steps, did not fail. */
-  readonly cause?: "bug" | "timeline";
-  /** The requests and responses, including the reads that exposed the failure. */
-  readonly operations: readonly Operation[];
-  /** The request numbers of the operations that contradict each other. */
-  readonly shows: readonly number[];
+  /** What `quorate shrink` prints. Absent if shrinking did not finish, or the run is too large to follow. */
+  readonly timeline?: readonly TimelineEntry[];
   /** The required requests as text, such as "12.345 ms client-a-1 put key-4". */
   readonly requests: readonly string[];
   readonly faults: readonly string[];

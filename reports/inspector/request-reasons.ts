@@ -3,6 +3,7 @@
 import { formatLevel } from "../../properties/outcome/operation-text.ts";
 import { formatDemand } from "../../properties/outcome/throttling-text.ts";
 import type { Incident } from "../../properties/results/incident.ts";
+import { getCheckLabel } from "../../properties/results/lead.ts";
 import type { CaseResult } from "../../properties/results/run-result.ts";
 import type { LimitKind } from "../../properties/results/table-facts.ts";
 import { isStrong, isWeak, type Operation } from "../../sim/client/history.ts";
@@ -151,6 +152,9 @@ export function listReasons(
 ): string[] {
   const last = attempts.at(-1)!;
   const reasons = [
+    ...result.properties
+      .filter(({ name }) => incidents.some(({ scope }) => scope.check === name))
+      .map((check) => `This request shows that "${getCheckLabel(check)}" fails: ${check.reason}.`),
     ...incidents.flatMap(({ scope: { loss } }) =>
       loss ? `This write was acknowledged and then lost: ${lossReasons[loss]}.` : [],
     ),

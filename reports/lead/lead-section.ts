@@ -1,7 +1,7 @@
 /** Renders the list of incidents, with the picture and animation of the selected one. */
 
 import { listFindingRows } from "../../properties/outcome/finding-rows.ts";
-import { findHeadlineIncident, rankIncidents } from "../../properties/outcome/incidents.ts";
+import { rankIncidents } from "../../properties/outcome/incidents.ts";
 import { findEarlyStop } from "../../properties/outcome/outcome.ts";
 import type { Animation } from "../../properties/results/animation.ts";
 import type { Incident } from "../../properties/results/incident.ts";
@@ -15,9 +15,15 @@ import type { Markup } from "../text/escape.ts";
 import { markup } from "../text/escape.ts";
 import type { CaseView } from "../viewer/case-view.ts";
 import { renderData } from "../viewer/page-data.ts";
+import {
+  findOpeningIncident,
+  findTraceExample,
+  listBrokenLimits,
+  renderOtherLimits,
+} from "./broken-limits.ts";
 import { renderTransactionsLead } from "./conflicts/transactions-lead.ts";
 import { renderVersionsLead } from "./conflicts/versions-lead.ts";
-import { renderIncidentList } from "./incident-list.ts";
+import { type IncidentEntry, renderIncidentList } from "./incident-list.ts";
 import { renderLagLead } from "./lag-lead.ts";
 import type { LeadInput, LeadRenderer } from "./lead-picture.ts";
 import {
@@ -60,6 +66,8 @@ export interface LeadSection {
   readonly timelineCases: readonly CaseView[];
   /** The rows about lag, throttling, sides and repairs, as in the terminal. */
   readonly findings: Markup;
+  /** The request that best shows the opening incident, or else a broken limit. */
+  readonly example: { readonly caseIndex: number; readonly request: number } | undefined;
 }
 
 /** These limits bound the size of the page and the time to render it. */
@@ -70,7 +78,8 @@ export function renderLeadSection(
   cases: readonly CaseView[],
   inputs: RecordedInputs = {},
 ): LeadSection | undefined {
-  const headline = findHeadlineIncident(result);
+  const limits = listBrokenLimits(result, cases);
+  const headline = findOpeningIncident(result, limits);
   const indexes = new Set([headline?.caseIndex ?? [], selectLeadCases(result)].flat());
   const selected = [...indexes].map((index) => cases[index]!);
   const [main] = selected;
@@ -92,7 +101,12 @@ export function renderLeadSection(
   const parts = stages.flat();
   const toNumber = (part: Part) =>
     parts.includes(part) ? parts.indexOf(part) : parts.push(part) - 1;
-  const ranked = ordered.map((view) => rankIncidents(result.cases[view.number - 1]!));
+  const ranked = ordered.map((view) => [
+    ...new Set([
+      ...limits.flatMap((limit) => (limit.view === view && limit.incident) || []),
+      ...rankIncidents(result.cases[view.number - 1]!),
+    ]),
+  ]);
   if (headline) ranked[0] = [...new Set([headline.incident, ...ranked[0]!])];
   const entries = ordered.flatMap((view, index) =>
     ranked[index]!.slice(0, Math.ceil(maxIncidents / cases.length)).map((incident) => {
@@ -108,7 +122,11 @@ export function renderLeadSection(
       return { view, incident, isSelected, parts: own.map(toNumber) };
     }),
   );
-  const list = renderIncidentList(result, entries, ranked.flat().length - entries.length);
+  // An incident that broke a limit must not be among the collapsed rows.
+  const isProminent = ({ incident, isSelected }: IncidentEntry) =>
+    Number(isSelected || limits.some((limit) => limit.incident === incident));
+  entries.sort((one, other) => isProminent(other) - isProminent(one));
+  const list = renderIncidentList(result, entries, ranked.flat().length - entries.length, limits);
   const stored = parts.map(
     (part, number) =>
       number >= initial.length &&
@@ -118,7 +136,7 @@ export function renderLeadSection(
     (own) => markup`<div class="stage">${own.map(renderPart)}</div>`,
   );
   const incidents = markup`<div id="incidents">${above}${list && markup`<div class="incident-choices">${list}</div>`}${below}${stored}</div>`;
-  const content = markup`<div id="lead">${overview?.content ?? incidents}</div>${overview && incidents}${parts.some(isAnimation) && animationScript}
+  const content = markup`${renderOtherLimits(result, limits)}<div id="lead">${overview?.content ?? incidents}</div>${overview && incidents}${parts.some(isAnimation) && animationScript}
 `;
   return {
     picture: first.picture,
@@ -126,6 +144,7 @@ export function renderLeadSection(
     content,
     timelineCases: [first, ...initial].some(isTimeline) ? input.leadCases : [],
     findings: renderFindingList(input),
+    example: findTraceExample(headline, limits),
   };
 }
 

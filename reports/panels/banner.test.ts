@@ -17,7 +17,7 @@ test("a case's name is text in the headline", (t) => {
   t.true(markup.includes("&lt;i&gt;x&lt;/i&gt;</b></dt>"));
 });
 
-test("shrinking is not suggested for an unmet bound on a metric", async (t) => {
+test("shrinking is suggested for a broken limit only if the run has a fault", async (t) => {
   const scenario = await parseScenario(`systems: [dynamo:R2W2]
 workload: { rate: 30/s, keys: 4 }
 faults: [{ at: 1s, crash: followers, for: 2s }]
@@ -29,7 +29,9 @@ expect: { maxOutage: 1s }`);
     record: true,
   }).recording;
   t.is(result.verdict, "broken");
-  t.notRegex(renderReplay(result).markup, /quorate shrink/);
+  t.regex(renderReplay(result).markup, /quorate shrink/);
+  const cases = result.cases.map((each) => ({ ...each, faults: [] }));
+  t.notRegex(renderReplay({ ...result, cases }).markup, /quorate shrink/);
   t.regex(renderReplay(sampleDrift("holds").result).markup, /quorate shrink/);
 });
 

@@ -1,6 +1,11 @@
+import {
+  hasFailedUnexpectedly,
+  hasInjectedBug,
+  isLimit,
+  listFailuresToExplain,
+} from "../../properties/facts/violated-checks.ts";
 import { listCaseAnswers } from "../../properties/outcome/case-answers.ts";
 import { describeVerdict, explainVerdict } from "../../properties/outcome/expectations.ts";
-import { findHeadlineIncident } from "../../properties/outcome/incidents.ts";
 import {
   describeOutcome,
   formatDetail,
@@ -13,11 +18,12 @@ import { listAuthoredNotes } from "../../properties/results/authored-notes.ts";
 import { getAnswerWord, getExplanation } from "../../properties/results/capacity-result.ts";
 import { selectLeadCases } from "../../properties/results/lead.ts";
 import type { RecordedInputs } from "../../properties/results/run-inputs.ts";
-import type { RunResult } from "../../properties/results/run-result.ts";
+import type { CaseResult, RunResult } from "../../properties/results/run-result.ts";
 import { countText, instantText, lengthText } from "../../sim/parts/text/number-text.ts";
 import { formatReportCommand } from "../layout/inputs-panel.ts";
 import type { PageAnswer } from "../layout/page-header.ts";
 import { type ResultSummary, renderSummary } from "../layout/result-summary.ts";
+import type { LeadSection } from "../lead/lead-section.ts";
 import { toNote } from "../summary/layout.ts";
 import { createRunLayout } from "../summary/run-layout.ts";
 import { type Markup, type MarkupPart, markup } from "../text/escape.ts";
@@ -31,11 +37,17 @@ export function renderRunSummary(
   cases: readonly CaseView[],
   inputs?: RecordedInputs,
 ): Markup {
+  const violationLink = renderViolationLink(cases, cases[selectLeadCases(result)[0] ?? 0]);
+  const whyLink =
+    listFailuresToExplain(result.cases).length > 0 &&
+    markup`<a class="small" href="#why">Why it failed</a>`;
   const header = {
     command: "run",
     subject: `${result.scenario}, seed ${result.seed}`,
     question: result.question || result.scenario,
-    link: renderViolationLink(cases, cases[selectLeadCases(result)[0] ?? 0]),
+    link: whyLink
+      ? markup`<span>${whyLink}${violationLink && [" · ", violationLink]}</span>`
+      : violationLink,
     notice: renderAnnouncements(result),
   };
   return renderSummary(header, summarizeRun(result, inputs));
@@ -104,17 +116,27 @@ export function describeRunAnswer(result: RunResult, hasTables = false): PageAns
   };
 }
 
+type Example = LeadSection["example"];
+
 /** Renders the command that reproduces the run and, after a failure, commands to debug it. */
-export const renderReplay = (result: RunResult, inputs?: RecordedInputs): Markup =>
+export const renderReplay = (
+  result: RunResult,
+  inputs?: RecordedInputs,
+  example?: Example,
+): Markup =>
   markup`<div class="reproduce"><p class="replay"><code id="replay">${result.replay}</code><button type="button" data-copy="replay" hidden>Copy</button><span class="small soft">reproduces this run exactly</span></p>
-${inputs?.runFile !== undefined && markup`<p class="small soft">If you received this page, use <code>${formatReportCommand("replay", inputs)}</code> (see <a href="#inputs">Inputs</a>).</p>`}${result.verdict === "broken" && renderNextSteps(result, inputs)}</div>
+${inputs?.runFile !== undefined && markup`<p class="small soft">If you received this page, use <code>${formatReportCommand("replay", inputs)}</code> (see <a href="#inputs">Inputs</a>).</p>`}${result.verdict === "broken" && renderNextSteps(result, inputs, example)}</div>
 `;
 
 /**
  * Suggests commands for debugging a failure: `shrink` to minimize the run and `trace` to follow one
  * request.
  */
-function renderNextSteps(result: RunResult, inputs?: RecordedInputs): Markup | undefined {
+function renderNextSteps(
+  result: RunResult,
+  inputs?: RecordedInputs,
+  example?: Example,
+): Markup | undefined {
   const { replay } = result;
   // Suggest nothing for a run with `--workload` or `--check`. Neither command accepts a recorded
   // log. `trace` accepts only settings, so it is suggested only if the run has no other flags.
@@ -124,12 +146,9 @@ function renderNextSteps(result: RunResult, inputs?: RecordedInputs): Markup | u
       ? formatReportCommand(command, inputs)
       : replay.replace(" run ", ` ${command} `);
   const hasOtherFlags = !inputs?.runFile && / --(?!seed|set)/.test(replay);
-  const traceFlags = hasOtherFlags ? undefined : findTraceFlags(result);
-  const canShrink = result.cases
-    .flatMap(({ properties }) => properties)
-    .some((each) => each.verdict === "broken" && each.expected === "holds" && !each.isNumeric);
+  const traceFlags = hasOtherFlags ? undefined : example && formatTraceFlags(result, example);
   const shrink =
-    canShrink &&
+    result.cases.some(canShrink) &&
     !inputs?.isShrunk &&
     renderStep(format("shrink"), "finds the minimal set of requests and faults that still fails");
   const trace =
@@ -145,14 +164,20 @@ function renderNextSteps(result: RunResult, inputs?: RecordedInputs): Markup | u
 const renderStep = (command: string, description: string): Markup =>
   markup`<li><code>${command}</code> <span class="small soft">${description}</span></li>`;
 
-/** Returns the `quorate trace` flags for the example request of the headline's incident. */
-function findTraceFlags(result: RunResult): string | undefined {
-  const { caseIndex = 0, incident } = findHeadlineIncident(result) ?? {};
-  const example = incident?.examples[0];
-  if (example === undefined) return undefined;
+/** `shrink` needs a cause that it can remove to shrink a limit, and cannot compare cases. */
+function canShrink(result: CaseResult): boolean {
+  const { properties, faults, facts } = result;
+  const hasCause = faults.length > 0 || facts.membership !== undefined || hasInjectedBug(result);
+  return properties.some(
+    (check) =>
+      hasFailedUnexpectedly(check) && (!isLimit(check) || (hasCause && !check.compared?.ratioOf)),
+  );
+}
+
+function formatTraceFlags(result: RunResult, { caseIndex, request }: NonNullable<Example>): string {
   const { name } = result.cases[caseIndex]!;
   const caseFlag = caseIndex === 0 ? "" : ` --case '${name.replaceAll("'", "'\\''")}'`;
-  return `${caseFlag} --request r${example}`;
+  return `${caseFlag} --request r${request}`;
 }
 
 const eventFiles = ["history.jsonl", "history.txt", "trace.jsonl"];

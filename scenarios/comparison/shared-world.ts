@@ -76,7 +76,7 @@ export function recordSharedRequests(setup: SharedSetup, seed: number): Script {
     topology.zones,
     assembled.phases.loadEnds,
     settle,
-    { maxEvents },
+    maxEvents,
   );
   const operations = recorded.operations.flatMap(splitBatch).map(assignPutValue);
   return { ...recorded, operations, faults: [...plannedFaults, ...randomFaults] };

@@ -409,7 +409,7 @@ test("the report of a failed run includes the minimal failing run, unless shrink
   const { directory, type } = createTestCli(t);
   const page = () => readFileSync(join(directory, "here", "report.html"), "utf8");
   await type("run", "two-breaks", "--seed", "7", "--out", "here", "--quiet");
-  t.regex(page(), /<h2>Why it failed<\/h2>.*\n.*reproduce the failure/);
+  t.regex(page(), /<h2>Why it failed<\/h2>.*The run was shrunk/);
   await type("run", "two-breaks", "--seed", "7", "--out", "here", "--quiet", "--no-shrink");
-  t.notRegex(page(), /Why it failed/);
+  t.regex(page(), /<h2>Why it failed<\/h2>.*The requests that show the failure/);
 });

@@ -12,8 +12,8 @@ import type { RunRequest } from "./run-request.ts";
 const budget = 200_000;
 
 /**
- * Shrinks a failed run for its report. Returns undefined if no check failed or the run cannot be
- * shrunk here.
+ * Shrinks a failed run for its report. Returns undefined if it only broke limits, or cannot be shrunk
+ * here.
  */
 export function shrinkForReport(
   io: Io,

@@ -1,8 +1,9 @@
 /** Compares a page with the terminal's output, and a run's chart with its request counts. */
 
 import { readFileSync } from "node:fs";
+import { parseHTML } from "linkedom";
 import { listUnserved } from "../../../properties/outcome/unserved-text.ts";
-import type { CaseRecording } from "../../../properties/results/run-result.ts";
+import type { CaseRecording, CaseResult } from "../../../properties/results/run-result.ts";
 import { buildTimeline } from "../../../reports/lead/requests/request-charts.ts";
 import { createCaseView } from "../../../reports/viewer/case-view.ts";
 import { layOutChart } from "../../../reports/viewer/draw-chart.ts";
@@ -43,8 +44,37 @@ export function* listOmissions(terminal: string, page: string) {
   if (!text.includes("Simulated: ")) yield "missing setup: the page does not say what it simulated";
 }
 
-export const checkPage = ({ out, reportPath }: FileRun) =>
-  listOmissions(out, readFileSync(reportPath, "utf8"));
+/** A failed check has an open timeline directly below the summary, and a broken limit has none. */
+export function* checkFailurePanel(
+  page: string,
+  cases: readonly CaseResult[],
+): Generator<string, void, void> {
+  const failed = cases
+    .flatMap(({ properties }) => properties)
+    .filter(({ verdict, expected }) => verdict === "broken" && expected === "holds")
+    .filter(({ kind, isNumeric }) => !isNumeric && kind !== "figure" && kind !== "sometimes");
+  const hasPanel = page.includes('id="why"');
+  if (hasPanel !== failed.length > 0)
+    yield `"Why it failed" is ${hasPanel ? "present" : "missing"}: ${failed.length} checks failed`;
+  if (!hasPanel) return;
+  const rows = [...parseHTML(page).document.querySelectorAll("#summary + #why li")];
+  const texts = rows.map((row) => row.textContent ?? "");
+  const times = texts.map(Number.parseFloat);
+  if (times.some((time, at) => !(time >= (times[at - 1] ?? time))))
+    yield "timeline: not in order of time";
+  const failure = texts.find((text) => text.includes("the check fails"));
+  if (failure === undefined) return yield "timeline: no failure below the summary";
+  // The initial items have negative IDs, which do not match.
+  for (const id of new Set(failure.match(/\br\d+\b/g)?.slice(0, 12)))
+    if (!texts.some((text) => text !== failure && new RegExp(`\\b${id}\\b`).test(text)))
+      yield `timeline: the failure cites ${id}, which is missing`;
+}
+
+export function* checkPage({ out, reportPath, cases }: FileRun) {
+  const page = readFileSync(reportPath, "utf8");
+  yield* listOmissions(out, page);
+  yield* checkFailurePanel(page, cases);
+}
 
 /** Returns the number of requests under each name of the timeline's legend. */
 export function countDrawnRequests(recording: CaseRecording): ReadonlyMap<string, number> {

@@ -11,6 +11,7 @@ import { countText, lengthText, shareText } from "../../../sim/parts/text/number
 import { createPersistentTestCli } from "../../commands.test-helper.ts";
 import { expandPage } from "../../page-text.test-helper.ts";
 import { checkAnimations } from "./animation-oracle.test-helper.ts";
+import { checkBrokenLimit } from "./broken-limit-oracle.test-helper.ts";
 import { checkBurst } from "./burst-oracle.test-helper.ts";
 import { checkCaseAnswers, checkCases } from "./case-oracle.test-helper.ts";
 import { checkClients } from "./client-oracle.test-helper.ts";
@@ -31,7 +32,6 @@ import { checkLargeTable } from "./large-table-oracle.test-helper.ts";
 import { checkLateFault } from "./late-fault-oracle.test-helper.ts";
 import { checkLimitFlags } from "./limit-oracle.test-helper.ts";
 import { checkMatrixCell } from "./matrix-oracle.test-helper.ts";
-import { checkMinimalRun } from "./minimal-run-oracle.test-helper.ts";
 import { checkCutOff, checkEqualHistories } from "./outage-oracles.test-helper.ts";
 import { checkOutcome } from "./outcome-oracle.test-helper.ts";
 import { checkOverload } from "./overload-oracle.test-helper.ts";
@@ -280,6 +280,6 @@ export const rerunOracles: Readonly<Record<string, RerunOracle>> = {
   control: checkControl,
   copy: checkCopy,
   overload: combine(checkOverload, checkBurst),
-  limits: combine(checkLimitFlags, checkMinimalRun),
+  limits: combine(checkLimitFlags, checkBrokenLimit),
   property: combine(checkPropertyPage, checkDeferredResult),
 };

@@ -23,7 +23,7 @@ export function recordFailure(
   trials: Trials,
   causes: readonly Cause[],
 ): FirstFailure | undefined {
-  const { scenario, chosen, seed, allowance } = target;
+  const { scenario, chosen, seed } = target;
   const { zones } = chosen.topology ?? scenario.topology;
   const { loadEnds, auditAt } = assembled.phases;
   const settle = (auditAt - loadEnds) as Duration;
@@ -34,7 +34,7 @@ export function recordFailure(
   const scripts = new Map<Duration, Script>();
   const record = (length: Duration): Script => {
     if (!scripts.has(length)) {
-      const script = recordScript(assembled, seed, zones, length, settle, { allowance });
+      const script = recordScript(assembled, seed, zones, length, settle);
       scripts.set(length, addTimeline(script, assembled));
     }
     return scripts.get(length)!;

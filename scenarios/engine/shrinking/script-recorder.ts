@@ -16,35 +16,28 @@ import { at, type Duration } from "../../../sim/kernel/time.ts";
 import { truncateFaults } from "../overrides/shorten-scenario.ts";
 import type { Assembled } from "../runner/prepare/assemble.ts";
 import { toSimulationOptions } from "../runner/prepare/simulation-options.ts";
-import type { EventAllowance } from "./event-allowance.ts";
 import type { Script, ScriptClient, ScriptFault, ScriptOperation } from "./script.ts";
 
-interface RecordingLimits {
-  /** The script ends where this limit or an assertion stops the run. */
-  readonly maxEvents?: number | undefined;
-  readonly allowance?: EventAllowance | undefined;
-}
-
-/** A run without checks costs this share of a trial with as many events. */
-const relativeCost = 1 / 2;
-
-/** Records the requests sent in the first `length` of the workload. */
+/**
+ * Records the requests sent in the first `length` of the workload.
+ *
+ * @param maxEvents the script ends where this limit or an assertion stops the run
+ */
 export function recordScript(
   assembled: Assembled,
   seed: number,
   zones: Script["zones"],
   length: Duration,
   settle: Duration,
-  { maxEvents, allowance }: RecordingLimits = {},
+  maxEvents?: number,
 ): Script {
-  const limit = allowance ? Math.ceil(allowance.remaining / relativeCost) : maxEvents;
   const operations: ScriptOperation[] = [];
   const simulation = createSimulation({
     seed,
     ...toSimulationOptions(assembled),
     mode: "fast",
     observers: [createRequestObserver(assembled, operations)],
-    ...(limit !== undefined && { maxEvents: limit }),
+    ...(maxEvents !== undefined && { maxEvents }),
   });
   try {
     runActivity({ phase: "recording the requests", until: length }, () =>
@@ -54,7 +47,6 @@ export function recordScript(
     // If a protocol assertion fails, the requests recorded so far are the ones that caused it.
     if (!(error instanceof InvariantViolation)) throw error;
   }
-  allowance?.chargeRun(Math.ceil(simulation.events * relativeCost));
   const end = maxEvents === undefined ? length : (Math.min(length, simulation.now + 1) as Duration);
   return {
     zones,

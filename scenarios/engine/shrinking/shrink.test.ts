@@ -26,10 +26,7 @@ const target: ShrinkTarget = {
 
 /** Returns the time at which the check fails in the original run. */
 function breaksAt(): number {
-  const { recording } = runScenario(
-    { ...soon, cases: [target.chosen] },
-    scriptOptions(target, false),
-  );
+  const { recording } = runScenario({ ...soon, cases: [target.chosen] }, scriptOptions(target));
   const { properties } = recording.result.cases[0]!;
   return properties.find((each) => isTargetFailure(each, target.property))!.at!;
 }
@@ -37,7 +34,7 @@ function breaksAt(): number {
 const breaks = (of: ShrinkTarget, script: Parameters<typeof scriptedScenario>[2]): boolean =>
   runScenario(
     scriptedScenario(of.scenario, of.chosen, script, of.property),
-    scriptOptions(of, false),
+    scriptOptions(of),
   ).recording.result.cases[0]!.properties.some((each) => isTargetFailure(each, of.property));
 
 test("hundreds of operations and a long partition shrink to a few operations and one fault, all necessary [slow]", (t) => {
@@ -118,7 +115,7 @@ test("interactive transactions are preserved and shrunk to the ones that conflic
     seed: 1,
     changes: {},
   };
-  const { recording } = runScenario(bank, scriptOptions(lost, false));
+  const { recording } = runScenario(bank, scriptOptions(lost));
   const found = recording.result.cases[0]!.properties.find((each) =>
     isTargetFailure(each, property),
   )!;

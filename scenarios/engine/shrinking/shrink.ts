@@ -67,8 +67,6 @@ export interface RunSize {
  *
  * @returns undefined if the check does not fail with a fixed list of requests, or if it is a
  * numeric expectation without a cause, which a smaller workload could miss for another reason
- *
- * @throws AllowanceExceeded if the target has an allowance, and the runs need more
  */
 export function shrink(
   target: ShrinkTarget,
@@ -95,10 +93,7 @@ export function shrink(
   const original =
     script.length === loadEnds
       ? script
-      : addTimeline(
-          recordScript(assembled, seed, zones, loadEnds, settle, { maxEvents }),
-          assembled,
-        );
+      : addTimeline(recordScript(assembled, seed, zones, loadEnds, settle, maxEvents), assembled);
   const isUnrelatedToBug =
     hasInjectedBug(target) &&
     recorded.cause !== "bug" &&

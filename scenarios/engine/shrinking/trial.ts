@@ -7,7 +7,6 @@ import { checksMetrics } from "../runner/evaluate/select-checks.ts";
 import { prepare } from "../runner/prepare/prepare.ts";
 import { resultOnly, runCase } from "../runner/run-case.ts";
 import type { Case, Scenario } from "../scenario.ts";
-import type { EventAllowance } from "./event-allowance.ts";
 import type { Script } from "./script.ts";
 import { scriptedScenario } from "./scripted-scenario.ts";
 import { withSingleCheck } from "./single-check.ts";
@@ -28,8 +27,6 @@ export interface ShrinkTarget {
   readonly includesLimits?: boolean | undefined;
   /** Asked after each trial. True ends the search as if its budget were spent. */
   readonly isInterrupted?: (() => boolean) | undefined;
-  /** Pays for every trial, including those that ignore the budget. */
-  readonly allowance?: EventAllowance | undefined;
 }
 
 export interface FailingScript {
@@ -74,7 +71,7 @@ export function createTrials(
   onTrial?: (runs: number) => void,
   skipsMetrics = false,
 ): Trials {
-  const { allowance, isInterrupted } = target;
+  const { isInterrupted } = target;
   let maxEvents = Number.POSITIVE_INFINITY;
   const trials = {
     runs: 0,
@@ -87,17 +84,15 @@ export function createTrials(
         options.withoutBug ? removeBug(target) : target,
         script,
         options,
-        allowance ? Math.min(stormLimit ?? allowance.remaining, allowance.remaining) : stormLimit,
+        stormLimit,
         skipsMetrics,
       );
-      allowance?.chargeRun(result?.events ?? 0);
       // Limit later trials to about ten times the events of the original run. A change can set off
       // a message storm, which must not run forever.
       if (options.recorder?.usesStreams) maxEvents = 100_000 + 10 * (result?.events ?? 0);
       trials.runs += 1;
       trials.events += result?.events ?? 0;
-      trials.spent =
-        trials.events >= budget || allowance?.isLow === true || isInterrupted?.() === true;
+      trials.spent = trials.events >= budget || isInterrupted?.() === true;
       onTrial?.(trials.runs);
       const found = result?.properties.find((each) => isTargetFailure(each, target.property));
       return result === undefined || result.events > maxEvents || found === undefined
@@ -151,7 +146,12 @@ function runScript(
   }
 }
 
-export const scriptOptions = (
-  { seed, changes }: Pick<ShrinkTarget, "seed" | "changes">,
-  record: boolean,
-): RunOptions => ({ seed, settings: changes, mode: "fast", record });
+export const scriptOptions = ({
+  seed,
+  changes,
+}: Pick<ShrinkTarget, "seed" | "changes">): RunOptions => ({
+  seed,
+  settings: changes,
+  mode: "fast",
+  record: false,
+});

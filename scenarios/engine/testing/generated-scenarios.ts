@@ -1,5 +1,6 @@
 import * as fc from "fast-check";
 import type { Property } from "../../../properties/contracts/property.ts";
+import { formatCall } from "../../../properties/failure-timeline/call-text.ts";
 import type { Arbitrary } from "../../../properties/generators/arbitrary.ts";
 import { scheduleKeys } from "../../../properties/generators/schedule-keys.ts";
 import {
@@ -15,7 +16,6 @@ import { type Duration, seconds } from "../../../sim/kernel/time.ts";
 import { type OptionKeys, validateOptions } from "../../../sim/parts/settings/options.ts";
 import { formatDuration } from "../../../sim/parts/text/duration-text.ts";
 import { holds, type Scenario, scenario, type Topology } from "../scenario.ts";
-import { formatCall } from "../shrinking/operation-text.ts";
 import { type RandomFaultOptions, randomFaults } from "./random-faults.ts";
 import { topologies } from "./topologies.ts";
 

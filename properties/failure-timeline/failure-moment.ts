@@ -3,9 +3,9 @@
  * subject, such as the acknowledgment of a write that is lost much later.
  */
 
-import { type HistoryCheck, runCheck } from "../../../properties/contracts/property.ts";
-import type { PropertyResult } from "../../../properties/results/run-result.ts";
-import type { History, Operation } from "../../../sim/client/history.ts";
+import type { History, Operation } from "../../sim/client/history.ts";
+import { type HistoryCheck, runCheck } from "../contracts/property.ts";
+import type { PropertyResult } from "../results/run-result.ts";
 
 export interface FailureMoment {
   /** In µs. Undefined if the failure is known only at the end of the run. */
@@ -33,6 +33,12 @@ export function findFailureMoment(
   // A timeout proves nothing about safety.
   const evidence = cited.filter(({ outcome }) => outcome !== "info" || aspect === "availability");
   return { at: findLastEnd(evidence, at), cited };
+}
+
+/** @param failedAt is the end of the run if the failure's own time is unknown or too early */
+export function describeFailure({ at, needsFinalState }: FailureMoment, failedAt: number): string {
+  const ending = needsFinalState ? " on the nodes' final state" : " at the end of the run";
+  return `the check fails${failedAt === at ? "" : ending}`;
 }
 
 /** More final reads than this are not listed. */

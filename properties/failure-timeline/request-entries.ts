@@ -1,17 +1,11 @@
-/** Selects and describes the requests in the timeline of a shrunk run. */
+/** Selects and describes the requests in the timeline of a failure. */
 
-import { formatOutcome, formatRequest } from "../../../properties/outcome/operation-text.ts";
-import type { AnyCall } from "../../../sim/client/call.ts";
-import type { Operation } from "../../../sim/client/history.ts";
-import { itemName } from "../../../sim/parts/requests/item-key.ts";
-import { formatCall } from "./operation-text.ts";
-import type { Script } from "./script.ts";
-
-export interface TimedLine {
-  /** Simulated time in microseconds. */
-  readonly at: number;
-  readonly text: string;
-}
+import type { AnyCall } from "../../sim/client/call.ts";
+import type { Operation } from "../../sim/client/history.ts";
+import { itemName } from "../../sim/parts/requests/item-key.ts";
+import { formatOutcome, formatRequest } from "../outcome/operation-text.ts";
+import type { TimelineEntry } from "../results/minimal-run.ts";
+import { formatCall } from "./call-text.ts";
 
 /** Exact, and in seconds like the times in failure messages. */
 export const formatInstant = (micros: number): string => `${(micros / 1_000_000).toFixed(6)} s`;
@@ -22,19 +16,18 @@ const maxAttempts = 12;
 /**
  * Lists the attempts of the workload that began by `until`, and the operations that the failure
  * cites. The requests of a batch share one entry.
+ *
+ * @param calls by request ID. They have details that the history lacks.
  */
 export function listRequestEntries(
-  script: Script,
   history: readonly Operation[],
   cited: readonly Operation[],
   until: number,
-): TimedLine[] {
+  calls: ReadonlyMap<number, AnyCall> = new Map(),
+): TimelineEntry[] {
   const operations = history.filter((each) => each.invoked <= until || cited.includes(each));
   const lastAttempts = new Map(operations.map((each) => [each.retryOf ?? each.request, each]));
   const isShort = operations.filter(({ phase }) => phase === "load").length <= maxAttempts;
-  const calls = new Map(
-    script.operations.flatMap(({ ids = [], call }) => ids.map((id) => [id, call])),
-  );
   const groups = new Map<number, Operation[]>();
   for (const each of operations) {
     const { request, retryOf, phase, batch = request } = each;
@@ -49,6 +42,7 @@ export function listRequestEntries(
       .join("; ");
     return {
       at: invoked,
+      kind: group.some((each) => cited.includes(each)) ? "evidence" : "request",
       text: `${process}${batch === undefined ? "" : ` batch r${batch}:`} ${text}`,
     };
   });

@@ -4,7 +4,8 @@ import { closeSync, openSync, readdirSync, readFileSync, readSync } from "node:f
 import { join } from "node:path";
 import { getRelativePath } from "../../aws/files/portable-path.ts";
 import { isObject, tryParseJson } from "../../scenarios/inputs/parsing.ts";
-import { readText } from "./text-file.ts";
+import { splitIntoLines } from "../../sim/parts/text/lines.ts";
+import { readText, readTextChunks } from "./text-file.ts";
 
 /** Returns the relative URL of a file, for a link in a page in the folder `from`. */
 export const relativeUrl = (from: string, path: string): string =>
@@ -78,4 +79,14 @@ export function readFileStart(path: string): string {
   } catch {
     return "";
   }
+}
+
+/** Reads the first line of a file, however long it is, or returns an empty string on error. */
+export function readFirstLine(path: string): string {
+  try {
+    for (const [line] of splitIntoLines(readTextChunks(path))) if (line !== undefined) return line;
+  } catch {
+    // The file is missing, or is not text.
+  }
+  return "";
 }

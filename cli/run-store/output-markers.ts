@@ -3,9 +3,7 @@
 import { join } from "node:path";
 import { overviewNavigation, renderHeaderTag } from "../../reports/layout/page-header.ts";
 import { isObject, type JsonObject, tryParseJson } from "../../scenarios/inputs/parsing.ts";
-import { splitIntoLines } from "../../sim/parts/text/lines.ts";
-import { readQuorateJson, tryReadText } from "../files/folders.ts";
-import { readTextChunks } from "../files/text-file.ts";
+import { readFirstLine, readQuorateJson, tryReadText } from "../files/folders.ts";
 
 /** This file is written last, so its presence marks a complete run. */
 export const completionMarker = "config.json";
@@ -14,16 +12,8 @@ export const readMarker = (folder: string) => readQuorateJson(join(folder, compl
 
 /** Reads the first line of the folder's `results.jsonl`, if a sweep wrote it. */
 export function readSweepHeader(folder: string): JsonObject | undefined {
-  try {
-    for (const [line] of splitIntoLines(readTextChunks(join(folder, "results.jsonl")))) {
-      if (line === undefined) continue;
-      const head = tryParseJson(line);
-      return isObject(head) && head.tool === "quorate" && head.is === "sweep" ? head : undefined;
-    }
-  } catch {
-    // The file is missing, or is not text.
-  }
-  return undefined;
+  const head = tryParseJson(readFirstLine(join(folder, "results.jsonl")));
+  return isObject(head) && head.tool === "quorate" && head.is === "sweep" ? head : undefined;
 }
 
 export const isOverviewPage = (path: string): boolean =>

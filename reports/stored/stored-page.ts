@@ -1,6 +1,7 @@
 /** Renders an index page that links the stored runs in a folder. */
 
 import type { Verdict } from "../../properties/results/verdict.ts";
+import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
 import { countOf, countText } from "../../sim/parts/text/number-text.ts";
 import { renderPlainPage } from "../layout/html-page.ts";
 import { renderHeaderTag, renderPageHeader } from "../layout/page-header.ts";
@@ -63,7 +64,7 @@ function formatSummary(entries: readonly StoredEntry[]): string {
     .map(([verdict, word]) => [countMatching((entry) => entry.verdict === verdict), word] as const)
     .filter(([count]) => count > 0)
     .map(([count, word]) => `${countText(count)} ${word}`);
-  return `${kinds.join(" and ")}${verdicts.length > 0 ? `: ${verdicts.join(", ")}` : ""}`;
+  return `${joinWithAnd(kinds)}${verdicts.length > 0 ? `: ${verdicts.join(", ")}` : ""}`;
 }
 
 const renderSection = (heading: string, rows: readonly StoredEntry[]): Markup =>

@@ -6,7 +6,7 @@ import { getRelativePath } from "../../../aws/files/portable-path.ts";
 import type { StoredEntry } from "../../../reports/stored/stored-view.ts";
 import { isObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
-import { readFileStart, relativeUrl, tryReadFile, walkFolders } from "../../files/folders.ts";
+import { readFirstLine, relativeUrl, tryReadFile, walkFolders } from "../../files/folders.ts";
 import { UsageError } from "../../process/usage-error.ts";
 import { formatRunOptions } from "../../run-store/replay-command.ts";
 import { parseRunFile } from "../../run-store/run-file.ts";
@@ -40,7 +40,10 @@ function readRunEntry(folder: string, root: string): StoredEntry | undefined {
   const run = text === undefined ? undefined : tryParseJson(text);
   if (text === undefined || !isObject(run) || run.tool !== "quorate") return undefined;
   const dateAndPage = { ...parseFolderDate(folder), ...findPage(folder, "report.html", root) };
-  if ("comparison" in run) return { ...toComparisonEntry(run.comparison), ...dateAndPage };
+  if ("comparison" in run) {
+    const { verdict } = readOutcome(join(folder, "results.json"));
+    return { ...toComparisonEntry(run.comparison), ...(verdict && { verdict }), ...dateAndPage };
+  }
   return readOrReportError("run", getRelativePath(root, folder), () => {
     const storedRun = parseRunFile(text, "config.json").run;
     return {
@@ -70,8 +73,7 @@ function toComparisonEntry(comparison: unknown): StoredEntry {
 
 function readSweepEntry(folder: string, root: string): StoredEntry | undefined {
   const path = join(folder, "results.jsonl");
-  if (!existsSync(path)) return undefined;
-  const [headerLine = ""] = readFileStart(path).split("\n");
+  const headerLine = readFirstLine(path);
   if (!headerLine.includes('"is":"sweep"')) return undefined;
   return readOrReportError("sweep", getRelativePath(root, folder), () => {
     const header = parseResultsHeader(headerLine, "results.jsonl");

@@ -107,3 +107,25 @@ test("a folder with no runs or with a user's index.html is rejected with one sen
   });
   t.is(readFileSync(join(directory, "all/index.html"), "utf8"), "dear diary\n");
 });
+
+test("a sweep with a long first line, as a fault matrix has, is listed with its verdict [slow]", async (t) => {
+  const { type, directory } = createTestCli(t);
+  await type(
+    "sweep",
+    "goes-wrong",
+    "--seeds",
+    "1..2",
+    "--jobs",
+    "1",
+    "--no-shrink",
+    "--out",
+    "all/a",
+  );
+  const results = join(directory, "all/a/results.jsonl");
+  writeFileSync(results, readFileSync(results, "utf8").replace("}\n", `${" ".repeat(100_000)}}\n`));
+  writeFileSync(join(directory, "two.yaml"), "systems: [dynamo, cassandra]\nduration: 1s");
+  await type("compare", "two.yaml", "--seed", "1", "--jobs", "1", "--out", "all/b");
+  await type("stored", "all");
+  const page = readFileSync(join(directory, "all/index.html"), "utf8");
+  t.regex(page, /1 sweep and 1 comparison: 1 failed, 1 passed/);
+});

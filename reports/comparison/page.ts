@@ -19,6 +19,7 @@ import { renderChart } from "../viewer/figure.ts";
 import { buildAvailabilityChart } from "./availability-chart.ts";
 import { describeEvents, describeSetup, listViolatedChecks } from "./column-text.ts";
 import { summarizeComparison } from "./findings.ts";
+import { comparisonToJson } from "./json.ts";
 import { createComparisonLayout } from "./layout.ts";
 import { createMetricTable } from "./metric-table.ts";
 import { describeComparedOperation } from "./operation-text.ts";
@@ -27,18 +28,20 @@ import { describeComparedOperation } from "./operation-text.ts";
  * Renders the comparison as an HTML page.
  *
  * @param replay the command that repeats the comparison
+ * @param json the content of the comparison's `results.json`, which the page offers too
  */
 export function renderComparison(
   comparison: Comparison,
   replay: string,
   options?: PageOptions & { readonly inputs?: RecordedInputs },
+  json: object = { ...comparisonToJson(comparison), replay },
 ): string {
   validateOptions("renderComparison", options ?? {}, { navigation: true, inputs: true });
   const layout = createComparisonLayout(comparison, { isPage: true });
   return renderChartPage(
     comparison.question || comparison.scenario,
     markup`${renderOpening(comparison, layout)}<article class="case" id="case-1">${renderReplay(comparison, replay)}
-<section id="details">${renderCaseSwitcher()}${renderOtherColumns(layout)}${renderAvailabilityPanel(comparison)}${renderFindings(comparison)}${renderMetrics(comparison)}${renderSetups(comparison)}${renderViolations(comparison)}${renderInputsPanel(options?.inputs)}${renderRawResults(comparison)}</section></article>${renderFooter(comparison)}`,
+<section id="details">${renderCaseSwitcher()}${renderOtherColumns(layout)}${renderAvailabilityPanel(comparison)}${renderFindings(comparison)}${renderMetrics(comparison)}${renderSetups(comparison)}${renderViolations(comparison)}${renderInputsPanel(options?.inputs)}${renderRawResults(json)}</section></article>${renderFooter(comparison)}`,
     options,
   ).markup;
 }

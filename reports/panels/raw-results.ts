@@ -1,13 +1,8 @@
-import type { Outcome } from "../../properties/outcome/outcome.ts";
-import type { Comparison } from "../../properties/results/comparison.ts";
-import type { RunResult } from "../../properties/results/run-result.ts";
 import { renderDisclosure } from "../layout/collapsed-panel.ts";
 import { escapeScript, type Markup, markup, trusted } from "../text/escape.ts";
 
-/** Embeds the run's result in the page as JSON, for tools and for the download link. */
-export const renderRawResults = (
-  result: (RunResult & { readonly outcome?: Outcome }) | Comparison,
-): Markup =>
+/** Embeds the content of `results.json` in the page, for tools and for the download link. */
+export const renderRawResults = (result: object): Markup =>
   renderDisclosure(
     "raw",
     "Raw results",

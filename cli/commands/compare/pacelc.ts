@@ -8,6 +8,7 @@ import {
   describeSetup,
   listSetupWarnings,
 } from "../../../reports/comparison/column-text.ts";
+import { systemToJson, toValues } from "../../../reports/comparison/json.ts";
 import { mergeNotes } from "../../../reports/comparison/layout.ts";
 import {
   formatComparisonMetric,
@@ -28,7 +29,7 @@ import type { Io } from "../../terminal/io.ts";
 import { renderLayout } from "../../terminal/layout.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
-import { systemToJson, toValues, withListedNames } from "./json.ts";
+import { withListedNames } from "./listed-names.ts";
 import { type CompareRequest, formatCompareReplay } from "./request.ts";
 import { renderColumnNotes, renderVerdictLine } from "./single-seed.ts";
 import { runColumns } from "./tasks.ts";

@@ -7,6 +7,7 @@ import {
   describeSetup,
   listViolatedChecks,
 } from "../../../reports/comparison/column-text.ts";
+import { comparisonToJson } from "../../../reports/comparison/json.ts";
 import { createComparisonLayout } from "../../../reports/comparison/layout.ts";
 import { checkResultLegend, createMetricTable } from "../../../reports/comparison/metric-table.ts";
 import { describeComparedOperation } from "../../../reports/comparison/operation-text.ts";
@@ -33,7 +34,7 @@ import {
   renderVerdict,
 } from "../../terminal/terminal.ts";
 import { updateStoreIndex } from "../stored/store-index.ts";
-import { comparisonToJson, withListedNames } from "./json.ts";
+import { withListedNames } from "./listed-names.ts";
 import { type CompareRequest, formatCompareReplay } from "./request.ts";
 import { runColumns } from "./tasks.ts";
 
@@ -49,6 +50,7 @@ export async function compareOnce(io: Io, request: CompareRequest): Promise<Exit
       comparison,
       replay,
       file && { inputs: { file } },
+      json,
     ] as const);
     storeComparison(io, reportPath, request, replay, json, renderComparison(...shown));
   }

@@ -5,6 +5,7 @@ import type { FormatReplay } from "../../../properties/results/study-result.ts";
 import { formatSeedRange, omitRepeatedMetrics } from "../../../properties/study/study-wording.ts";
 import { groupSeedsByCap } from "../../../reports/comparison/cap-groups.ts";
 import { describeSeedResults, describeSetup } from "../../../reports/comparison/column-text.ts";
+import { studyToJson } from "../../../reports/comparison/json.ts";
 import { formatRunsCsv } from "../../../reports/study/runs-csv.ts";
 import { renderStudyPage } from "../../../reports/study/study-page.ts";
 import { toNote } from "../../../reports/summary/layout.ts";
@@ -25,7 +26,7 @@ import { summarizeSweep } from "../sweep/summary.ts";
 import { openSweepFolder } from "../sweep/sweep-folder.ts";
 import { collectStudy } from "../sweep/sweep-study.ts";
 import type { SweepWorkers } from "../sweep/sweep-workers.ts";
-import { studyToJson, withListedNames } from "./json.ts";
+import { withListedNames } from "./listed-names.ts";
 import { type CompareRequest, formatCompareReplay } from "./request.ts";
 import {
   chooseComparisonPage,

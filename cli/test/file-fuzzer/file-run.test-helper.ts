@@ -3,9 +3,13 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { CaseFacts } from "../../../properties/results/case-facts.ts";
+import type { Comparison } from "../../../properties/results/comparison.ts";
 import type { CaseOutcome, Outcome } from "../../../properties/results/outcome-result.ts";
 import type { CaseResult, RunResult } from "../../../properties/results/run-result.ts";
+import { readComparison } from "../../commands/compare/request.ts";
+import { compareWithSeed } from "../../commands/compare/tasks.ts";
 import type { CommandOutput, TestCli } from "../../commands.test-helper.ts";
+import { memoryIo } from "../../memory-io.test-helper.ts";
 import { type FileData, formatFile } from "./file-data.test-helper.ts";
 import { type Attempt, parseHistory } from "./recount.test-helper.ts";
 
@@ -27,6 +31,8 @@ export interface FileRun extends CommandOutput {
     command: string,
     ...flags: readonly string[]
   ): Promise<CommandOutput & { read(name: string): string }>;
+  /** Returns all that `compare` knows of this file and seed, of which its JSON has only a part. */
+  compare(): Promise<Comparison>;
   /** Runs any command line in the file's directory. */
   type: TestCli["type"];
   /** Runs a changed file with the same seed, and reads its results and history. */
@@ -92,6 +98,15 @@ export async function runFile(
       rmSync(out, { recursive: true, force: true });
       const stored = await cli.type(command, path, "--jobs", "1", "--out", out, ...flags);
       return { ...stored, read: (name) => readFileSync(join(out, name), "utf8") };
+    },
+    async compare() {
+      const path = join(cli.directory, "file.yaml");
+      writeFileSync(path, formatFile(file));
+      const flags = { seed: `${seed}`, report: false, color: false };
+      return compareWithSeed(
+        await readComparison(memoryIo({ directory: cli.directory }), path, flags),
+        seed,
+      );
     },
     type: cli.type,
     runVariant: (data) => runFile(cli, data, seed, "variant"),

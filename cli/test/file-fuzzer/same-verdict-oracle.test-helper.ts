@@ -5,7 +5,7 @@ import { relateToFaults } from "../../../properties/facts/incident-periods.ts";
 import { omitSmallSamples } from "../../../properties/facts/small-samples.ts";
 import { createRunScorecard } from "../../../properties/outcome/run-scorecard.ts";
 import type { Scorecard } from "../../../properties/outcome/scorecard.ts";
-import type { ComparedSystem, Comparison } from "../../../properties/results/comparison.ts";
+import type { ComparedSystem } from "../../../properties/results/comparison.ts";
 import type { StudyPoint } from "../../../properties/results/study-result.ts";
 import { createScorecard } from "../../../reports/comparison/scorecard.ts";
 import type { SeedLine } from "../../commands/sweep/seed-line.ts";
@@ -74,11 +74,14 @@ async function* checkComparison({
   result,
   cases,
   store,
+  compare,
 }: FileRun): Complaints {
   const { code, err, read } = await store("compare", "--seed", `${seed}`);
   if (code !== runCode) return yield `exit code ${code}: ${runCode} in run ${err}`;
   const [, json] = /id="results">(.*?)<\/script>/s.exec(read("report.html"))!;
-  const comparison: Comparison = JSON.parse(json!);
+  const [embedded, stored] = [json!, read("results.json")].map((it) => JSON.parse(it).systems);
+  yield* listDifferences("embedded", embedded, stored);
+  const comparison = await compare();
   const scorecards = [createScorecard(comparison), createDefaultScorecard(result)];
   // The last column has the comparison's deadline.
   const headings = scorecards[0]!.columns.slice(0, -1);

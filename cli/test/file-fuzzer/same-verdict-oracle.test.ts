@@ -1,20 +1,16 @@
 import test from "ava";
+import type { Comparison } from "../../../properties/results/comparison.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 import { type FileRun, runFile } from "./file-run.test-helper.ts";
 import { checkSameVerdict } from "./same-verdict-oracle.test-helper.ts";
 
 /** Draws every request as served, and leaves the cells as they are. */
-function hideUnservedRequests(page: string): string {
-  return page.replace(/(?<=id="results">).*?(?=<\/script>)/s, (json) =>
-    JSON.stringify(
-      JSON.parse(json, (_, value) =>
-        typeof value?.asked === "number" && "fresh" in value
-          ? { ...value, fresh: value.asked, stale: 0, late: 0 }
-          : value,
-      ),
-    ),
+const hideUnservedRequests = (comparison: Comparison): Comparison =>
+  JSON.parse(JSON.stringify(comparison), (_, value) =>
+    typeof value?.asked === "number" && "fresh" in value
+      ? { ...value, fresh: value.asked, stale: 0, late: 0 }
+      : value,
   );
-}
 
 for (const fault of [{ crash: ["leader", "follower"] }, { isolate: "leader" }])
   test(`the compare oracle notices a strip that hides the unserved requests of \`${Object.keys(fault)}\` [slow]`, async (t) => {
@@ -27,10 +23,7 @@ for (const fault of [{ crash: ["leader", "follower"] }, { isolate: "leader" }])
     };
     const run = (await runFile(createTestCli(t), file, 1)) as FileRun;
     t.deepEqual(await Array.fromAsync(checkSameVerdict(run)), []);
-    const store: FileRun["store"] = async (...args) => {
-      const stored = await run.store(...args);
-      return { ...stored, read: (name) => hideUnservedRequests(stored.read(name)) };
-    };
-    const complaints = await Array.fromAsync(checkSameVerdict({ ...run, store }));
+    const compare = async () => hideUnservedRequests(await run.compare());
+    const complaints = await Array.fromAsync(checkSameVerdict({ ...run, compare }));
     t.regex(complaints.join("\n"), /^strip: .* draws 0 unserved, beside [1-9]/m);
   });

@@ -1,12 +1,11 @@
 /** The JSON of a comparison. Metrics are plain numbers by name, and `units` lists each unit once. */
 
-import type { ComparedSystem, Comparison } from "../../../properties/results/comparison.ts";
-import type { Study } from "../../../properties/results/study-result.ts";
-import { worstVerdict } from "../../../properties/results/verdict.ts";
-import { computeConfidenceInterval } from "../../../properties/study/confidence-interval.ts";
-import { listChecks } from "../../../reports/comparison/metric-table.ts";
-import { groupBy } from "../../../sim/parts/collections/group-by.ts";
-import type { CompareRequest } from "./request.ts";
+import type { ComparedSystem, Comparison } from "../../properties/results/comparison.ts";
+import type { Study } from "../../properties/results/study-result.ts";
+import { worstVerdict } from "../../properties/results/verdict.ts";
+import { computeConfidenceInterval } from "../../properties/study/confidence-interval.ts";
+import { groupBy } from "../../sim/parts/collections/group-by.ts";
+import { listChecks } from "./metric-table.ts";
 
 const mapValues = <Value>(
   entries: Iterable<readonly [string, Value]>,
@@ -15,17 +14,6 @@ const mapValues = <Value>(
 
 const byName = <Item extends { readonly name: string }>(items: readonly Item[]) =>
   items.map((item) => [item.name, item] as const);
-
-/** A script finds each system under the name that it listed, whichever level its row shows. */
-export const withListedNames = <Json extends { readonly systems: Record<string, unknown> }>(
-  json: Json,
-  { listedNames, contenders }: CompareRequest,
-): Json => ({
-  ...json,
-  systems: Object.fromEntries(
-    contenders.map(({ name }, at) => [listedNames[at], json.systems[name]]),
-  ),
-});
 
 export const toValues = (metrics: ComparedSystem["figures"]): object =>
   mapValues(Object.entries(metrics), ({ value }) => value);

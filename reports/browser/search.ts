@@ -2,7 +2,7 @@
 
 /*! Includes MiniSearch, copyright Luca Ongaro, under the MIT license. */
 import MiniSearch, { type SearchResult } from "minisearch";
-import { splitWords, toTerm, wordPattern } from "../text/search-terms.ts";
+import { flagOrWordPattern, splitQuery, splitText, toTerm } from "../text/search-terms.ts";
 import { onAddressChange, parseAddress, updateAddress } from "./address.ts";
 import { getById, readJson, selectAll } from "./dom.ts";
 
@@ -19,9 +19,10 @@ const moreButton = getById("more");
 
 const index = new MiniSearch({
   fields: ["title", "name", "text"],
-  tokenize: splitWords,
+  tokenize: splitText,
   processTerm: toTerm,
   searchOptions: {
+    tokenize: splitQuery,
     combineWith: "AND",
     prefix: (term) => term.length > 2,
     boost: { title: 3, name: 3 },
@@ -38,12 +39,14 @@ function createElement(tag: string, ...children: readonly (Node | string)[]): HT
 
 function renderMatch({ id, terms }: SearchResult): HTMLElement {
   const { kind, title, name, text, url } = entries[id]!;
-  const isMatch = (word: string): boolean => terms.includes(toTerm(word) ?? "");
+  const isMatch = (word: string): boolean =>
+    splitText(word).some((each) => terms.includes(toTerm(each) ?? ""));
   const highlight = (plain: string): (Node | string)[] =>
     plain
-      .split(/([\p{L}\p{N}]+)/u)
+      .split(new RegExp(`(${flagOrWordPattern.source})`, "u"))
       .map((part) => (isMatch(part) ? createElement("mark", part) : part));
-  const firstMatch = [...text.matchAll(wordPattern)].find(([word]) => isMatch(word))?.index ?? 0;
+  const firstMatch =
+    [...text.matchAll(flagOrWordPattern)].find(([word]) => isMatch(word))?.index ?? 0;
   const from = firstMatch < excerptLength - 40 ? 0 : text.lastIndexOf(" ", firstMatch - 60) + 1;
   const until = text.indexOf(" ", from + excerptLength);
   const excerpt = `${from > 0 ? "… " : ""}${until < 0 ? text.slice(from) : `${text.slice(from, until)} …`}`;

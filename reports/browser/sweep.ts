@@ -98,13 +98,15 @@ function select(position: CellPosition, updatesUrl: boolean): void {
     visibility: "visible",
   });
   scenarioField.value = String(scenario);
-  seedField.value = String(seed);
+  // The first digits of a seed can be another seed, or none of this sweep.
+  if (document.activeElement !== seedField) seedField.value = String(seed);
   getById("said").className = result.name;
   getById("said").textContent = result.symbol + (scenarios.length > 1 ? `${name}, ` : "") + text;
   getById("replay").textContent = replay[0] + seed + replay[1];
   getById("page").hidden = !page;
   if (page) getById<HTMLAnchorElement>("page").href = page;
-  if (updatesUrl) updateAddress({ scenario: scenarios.length > 1 ? name : undefined, seed });
+  if (updatesUrl)
+    updateAddress({ scenario: scenarios.length > 1 ? name : undefined, seed }, { anchor: "" });
 }
 
 const findCellIndex = (seed: number): number =>
@@ -149,6 +151,9 @@ form.addEventListener("input", () => {
   if (!Number.isNaN(seed))
     select({ scenario: Number(scenarioField.value), index: findCellIndex(seed) }, true);
 });
+seedField.addEventListener("blur", () => {
+  seedField.value = String(describeCell(selected).seed);
+});
 enableCopyButtons();
 
 /** Handles #seed=211 and #scenario=leader-crash&seed=211. Returns whether the URL names a seed. */
@@ -159,12 +164,11 @@ function followLink(): boolean {
     scenarios.findIndex(({ name }) => name === query.get("scenario")),
   );
   const seed = Number(query.get("seed"));
-  if (query.has("seed") && Number.isSafeInteger(seed))
-    select({ scenario, index: findCellIndex(seed) }, false);
-  return query.has("seed");
+  if (!query.has("seed") || !Number.isSafeInteger(seed)) return false;
+  select({ scenario, index: findCellIndex(seed) }, false);
+  if (!parseAddress().anchor) getById("seeds").scrollIntoView({ block: "nearest" });
+  return true;
 }
-onAddressChange(() => {
-  if (followLink()) grid.scrollIntoView({ block: "nearest" });
-});
+onAddressChange(followLink);
 const firstBroken = failedCells.find((cell) => readResult(cell).name !== "unknown");
 if (!followLink()) select(firstBroken ?? failedCells[0] ?? selected, false);

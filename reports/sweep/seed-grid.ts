@@ -3,8 +3,10 @@
 import { countText } from "../../sim/parts/text/number-text.ts";
 import { chartWidth } from "../drawing/frame.ts";
 import { renderLegend } from "../drawing/legend.ts";
-import { fitText } from "../drawing/text-fit.ts";
+import { fitText, measureText } from "../drawing/text-fit.ts";
+import { findMax } from "../statistics/collections.ts";
 import { type Markup, markup } from "../text/escape.ts";
+import { roundStep } from "../viewer/ticks.ts";
 import type { GridShape, GridSquare } from "./grid-squares.ts";
 import type { SeedResult } from "./sweep-view.ts";
 
@@ -28,17 +30,29 @@ export interface GridLayout {
 const maxStep = 21;
 const axisHeight = 20;
 const cellGap = 1.5;
+/** As in `sweep.css`. */
+const font = { size: 13 };
+const [lineHeight, labelGap, maxNameWidth] = [17, 8, 440];
 const results = ["holds", "unknown", "broken", "crash", "none"] as const;
 
-export function layOutGrid(scenarios: readonly GridRows[], { columns }: GridShape): GridLayout {
-  const left = scenarios.length === 1 ? 64 : 236;
+/** Returns the label to the left of each scenario, or of each row of a single one. */
+function listRowLabels(scenarios: readonly GridRows[], { columns }: GridShape): readonly string[] {
+  if (scenarios.length > 1) return scenarios.map(({ name }) => fitText(name, maxNameWidth, font));
+  const firstCells = scenarios[0]?.cells.filter((_, index) => index % columns === 0) ?? [];
+  return firstCells.length > 1 ? firstCells.map(({ first }) => countText(first)) : [];
+}
+
+export function layOutGrid(scenarios: readonly GridRows[], shape: GridShape): GridLayout {
+  const widths = listRowLabels(scenarios, shape).map((label) => measureText(label, font));
+  const left = Math.ceil(findMax([0, ...widths])) + labelGap;
+  const columns = Math.min(shape.columns, scenarios[0]?.cells.length || 1);
   const step = Math.min(maxStep, (chartWidth - left) / columns);
   const tops: number[] = [];
   let top = axisHeight;
   for (const { cells } of scenarios) {
     tops.push(top);
     const rows = Math.ceil(cells.length / columns);
-    top += rows * step + (rows > 1 && scenarios.length > 1 ? step : 0);
+    top += Math.max(lineHeight, rows * step + (rows > 1 && scenarios.length > 1 ? step : 0));
   }
   return { left, step, columns, tops: [...tops, top] };
 }
@@ -57,7 +71,9 @@ export function drawSeedGrid(scenarios: readonly GridRows[], shape: GridShape): 
     return lines.length > 0 && drawSquares(result, lines.join(""));
   });
   const size = layout.step - cellGap;
-  return markup`<svg id="grid" viewBox="0 0 ${chartWidth} ${height}" role="img" aria-label="Seeds by result; the form below says the same in words" style="--cell:${String(size)};--gap:1.5">
+  // A small grid needs no scrolling on a phone. The spare room is for the last column's label.
+  const width = Math.min(chartWidth, Math.ceil(layout.left + layout.columns * layout.step) + 100);
+  return markup`<svg id="grid" viewBox="0 0 ${width} ${height}" role="img" aria-label="Seeds by result; the form below says the same in words" style="--cell:${String(size)};--gap:1.5;width:${width}px;min-width:0">
 ${drawAxis(scenarios, shape, layout)}${paths}<rect id="ring" class="ring" width="${size + 3}" height="${size + 3}" visibility="hidden"/></svg>`;
 }
 
@@ -100,35 +116,26 @@ function buildPathSegments(
 
 const formatCoordinate = (coordinate: number): string => String(Math.round(coordinate * 100) / 100);
 
-function drawAxis(
-  scenarios: readonly GridRows[],
-  { columns, seeds: seedsPerCell }: GridShape,
-  { left, step, tops }: GridLayout,
-): Markup {
-  const cells = scenarios[0]?.cells ?? [];
-  const firstSeed = cells[0]?.first ?? 0;
-  const rows = Math.ceil(cells.length / columns);
-  const columnsPerLabel = columns / 10;
-  // When rows are labeled by scenario, each column covers the same seeds in every scenario.
-  const columnLabels = Array.from({ length: 10 }, (_, index) => index * columnsPerLabel)
-    .filter((column) => column < cells.length && (rows === 1 || scenarios.length > 1))
-    .map(
-      (column) =>
-        markup`<text class="tick" x="${left + column * step}" y="${axisHeight - 7}">${countText(firstSeed + column * seedsPerCell)}</text>`,
+function drawAxis(scenarios: readonly GridRows[], shape: GridShape, layout: GridLayout): Markup {
+  const { left, step, columns, tops } = layout;
+  const [cells, isSingle] = [scenarios[0]?.cells ?? [], scenarios.length === 1];
+  const labelWidth = measureText(countText(cells.at(-1)?.first ?? 0), font) + labelGap;
+  const columnStride = roundStep(labelWidth / step, 1);
+  // The columns of a single scenario with several rows cover other seeds in each row.
+  const columnLabels = (isSingle && cells.length > columns ? [] : cells.slice(0, columns)).map(
+    ({ first }, column) =>
+      column % columnStride === 0 &&
+      left + column * step + labelWidth <= chartWidth &&
+      markup`<text class="tick" x="${left + column * step}" y="${axisHeight - 7}">${countText(first)}</text>`,
+  );
+  const rowStride = isSingle ? roundStep(lineHeight / step, 1) : 1;
+  const rowLabels = listRowLabels(scenarios, shape).map((label, row) => {
+    const top = isSingle ? tops[0]! + row * step : tops[row]!;
+    return (
+      row % rowStride === 0 &&
+      markup`<text x="${left - labelGap}" y="${top + step / 2 + 4}" text-anchor="end">${label}</text>`
     );
-  const rowLabels =
-    scenarios.length > 1
-      ? scenarios.map(
-          ({ name }, index) =>
-            markup`<text class="lane-name" x="0" y="${tops[index]! + step / 2 + 4}">${fitText(name, left - 8)}</text>`,
-        )
-      : Array.from({ length: rows }, (_, row) => row)
-          // Low rows have space for a label on only every fifth one.
-          .filter((row) => step > 12 || row % 5 === 0)
-          .map(
-            (row) =>
-              markup`<text class="tick" x="${left - 8}" y="${tops[0]! + (row + 0.5) * step + 4}" text-anchor="end">${countText(firstSeed + row * columns * seedsPerCell)}</text>`,
-          );
+  });
   return markup`<g class="axis">${columnLabels}${rowLabels}</g>
 `;
 }

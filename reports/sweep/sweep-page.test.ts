@@ -1,5 +1,12 @@
 import test from "ava";
-import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";
+import {
+  findAccessibilityViolations,
+  listIllegibleInPrint,
+  openAddress,
+  openBrowser,
+  openPage,
+} from "../browser.test-helper.ts";
+import { findLabelProblems } from "../label-check.test-helper.ts";
 import { toVerdictAnswer } from "../layout/result-summary.ts";
 import { renderSweepPage } from "./sweep-page.ts";
 import type { SeedResult, SweepView } from "./sweep-view.ts";
@@ -81,6 +88,46 @@ test("selecting a seed in the grid or by number shows its command [needs chromiu
   t.is(await command(), "npx quorate run 2 --seed 62 --for 1s", "one below, and one to the right");
   t.true(page.url().endsWith("#scenario=number-2&seed=62"), page.url());
   t.deepEqual({ errors, requests }, { errors: [], requests: [] });
+});
+
+test("a seed can be typed digit by digit, and its address leads to the grid [needs chromium]", async (t) => {
+  const text = renderSweepPage({ ...sweepOf("h".repeat(11)), seeds: { first: 9, last: 11 } });
+  const { page } = await openPage(t, await openBrowser(t), text, {
+    viewport: { width: 390, height: 200 },
+  });
+  const field = page.getByLabel("Seed", { exact: true });
+  await field.clear();
+  await field.pressSequentially("10");
+  t.is(await page.textContent("#replay"), "npx quorate run 1 --seed 10 --for 1s");
+  t.true(await (await openAddress(page)).evaluate("scrollY > 0"));
+  await field.fill("99");
+  await field.blur();
+  t.is(await field.inputValue(), "11");
+});
+
+test("the labels of the grid are legible on a screen and on paper [needs chromium] [needs pdftotext]", async (t) => {
+  const browser = await openBrowser(t);
+  const [few, many] = ["hbh", "h".repeat(700)];
+  const coverage = {
+    growth: [5, 9],
+    moves: 4,
+    groups: 3,
+    marks: 2,
+    plateau: 0,
+    features: 9,
+    marksNeverLeft: [],
+    sometimes: [],
+  };
+  for (const view of [
+    { ...sweepOf(few, few, few), coverage },
+    sweepOf(many, many.slice(600)),
+    { ...sweepOf(many), seeds: { first: 4e9, last: 4e9 + 699 } },
+    { ...sweepOf(few, few), seeds: { first: 4e9, last: 4e9 + 99 } },
+  ]) {
+    const { page } = await openPage(t, browser, renderSweepPage(view));
+    t.deepEqual(await findLabelProblems(page, "#grid"), []);
+    t.deepEqual(await listIllegibleInPrint(page), []);
+  }
 });
 
 for (const [name, look] of [

@@ -28,7 +28,12 @@ export function summarizeStudy(study: Study, options: StudySummaryOptions): Resu
   const { tone, label } = study.outcome;
   return {
     layout: { ...layout, lines: [...layout.lines, ...notes.map(toNote)] },
-    answer: { tone, label, verdict, details: [details.filter(Boolean).join(" ")] },
+    answer: {
+      tone,
+      label,
+      verdict,
+      details: [...layout.effects, details.filter(Boolean).join(" ")],
+    },
     // If only a guarantee failed, the values that meet the expectations are not the answer.
     expectationAnswer: verdict === "broken" && !isExplained ? undefined : layout.answer,
   };

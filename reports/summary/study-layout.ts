@@ -104,10 +104,12 @@ export function createStudyLayout(data: Study, options: StudyLayoutOptions) {
   const rows = listExpectationRows(study, isPage);
   // Without varied values, these findings only add up the rows.
   const repeatsRows = rows.length > 0 && Object.keys(study.vary).length === 0;
+  // Without expectations, the effect of the varied values is what a page's reader asked for.
+  const effects = [...(isAnswer ? [] : findings), detail && `${detail}.`];
+  const opensWithEffects = isPage && !isAnswer && Object.keys(study.vary).length > 0;
   const notes = [
     ...(hasTable ? [] : describeUniform(scorecard.uniform)),
-    ...(isAnswer ? [] : findings),
-    detail && `${detail}.`,
+    ...(opensWithEffects ? [] : effects),
     ...(study.warnings ?? []).map((text) => `warning: ${text}`),
     (verbose ? metrics : columns).some((name) =>
       data.points.some((point) => point.metrics[name]?.served),
@@ -133,6 +135,7 @@ export function createStudyLayout(data: Study, options: StudyLayoutOptions) {
   return {
     ...layout,
     scorecard,
+    effects: opensWithEffects ? effects.map((text) => text?.replace(/\.?$/, ".")) : [],
     listStatistics: () => metrics.flatMap((it) => createStatistics(study, it)),
   };
 }

@@ -94,6 +94,8 @@ export async function listUnprinted(page: Page): Promise<readonly string[]> {
   const onScreen = await page.evaluate<string[]>(
     list("th, td, dt, dd, h1, h3, figcaption, pre, .result p, .failed-check p"),
   );
+  // Paper can get another drawing of a chart than the screen.
+  await page.emulateMedia({ media: "print" });
   await page.evaluate(
     `addEventListener("beforeprint", () => { window.labels = ${list(".canvas text, #study text")}; }, { once: true })`,
   );
@@ -103,6 +105,7 @@ export async function listUnprinted(page: Page): Promise<readonly string[]> {
       .toLowerCase()
       .replace(/[^\p{L}\d]/gu, "");
   const printed = compact(await printToText(page));
+  await page.emulateMedia({ media: null });
   const texts = [...onScreen, ...(await page.evaluate<string[]>("labels"))];
   if (texts.length === 0) throw new Error("the page has no text to look for");
   // A line is the longest text that a page break cannot interrupt.
@@ -110,6 +113,57 @@ export async function listUnprinted(page: Page): Promise<readonly string[]> {
     .flatMap((text) => text.split("\n"))
     .filter((line) => !printed.includes(compact(line)));
 }
+
+/** The width in pixels between the margins of an A4 sheet. */
+const sheetWidth = 703;
+
+/**
+ * Prints the page, and lists the text that is smaller than 6 pt in the PDF, which has the scale of
+ * every chart and of the page itself. It also lists the words and quantities that a table breaks.
+ */
+export async function listIllegibleInPrint(page: Page): Promise<readonly string[]> {
+  const input = await page.pdf({ format: "A4" });
+  // Poppler, which also has `pdftotext`, rounds a font size after it applies the zoom.
+  const [zoom, options] = [3, ["-xml", "-i", "-q", "-stdout"]];
+  const xml = execFileSync("pdftohtml", [...options, "-zoom", `${zoom}`, "-", "page"], {
+    input,
+    encoding: "utf8",
+    maxBuffer: 1e8,
+  });
+  const fonts = [...xml.matchAll(/<fontspec id="(\d+)" size="([\d.]+)"/g)];
+  if (fonts.length === 0) throw new Error("the PDF has no text");
+  const small = fonts.flatMap(([, id, size]) => {
+    if (Number(size) >= 6 * zoom) return [];
+    const [, text] = new RegExp(`font="${id}">(.*)</text>`).exec(xml) ?? [];
+    return `"${text}" is ${(Number(size) / zoom).toFixed(1)} pt`;
+  });
+  const screen = page.viewportSize()!;
+  await page.emulateMedia({ media: "print" });
+  await page.setViewportSize({ ...screen, width: sheetWidth });
+  const broken = await page.evaluate<string[]>(`(${listBrokenWords})()`);
+  await page.setViewportSize(screen);
+  await page.emulateMedia({ media: null });
+  return [...small, ...broken];
+}
+
+// A line may end at a hyphen or a slash, and in a word that no column has room for.
+const listBrokenWords = `() => {
+  const problems = new Set();
+  for (const table of document.querySelectorAll("table")) {
+    if (table.getBoundingClientRect().right > innerWidth + 1)
+      problems.add('the table "' + table.rows[0].innerText + '" is wider than the sheet');
+    const walker = document.createTreeWalker(table, NodeFilter.SHOW_TEXT);
+    for (let node = walker.nextNode(); node !== null; node = walker.nextNode())
+      for (const { 0: word, index } of node.data.matchAll(/[\\w.:%\\u00a0]{2,30}/g)) {
+        const range = document.createRange();
+        range.setStart(node, index);
+        range.setEnd(node, index + word.length);
+        const isShown = node.parentElement.checkVisibility();
+        if (isShown && word.length < 30 && range.getClientRects().length > 1) problems.add('"' + word + '" is broken');
+      }
+  }
+  return [...problems];
+}`;
 
 /** Opens the page's address in a new tab. */
 export async function openAddress(page: Page): Promise<Page> {

@@ -158,7 +158,8 @@ test.serial(
     t.deepEqual(await listIds(page, ".panel[open]:visible"), ["case-1-checks"]);
 
     await page.getByRole("button", { name: "Expand all" }).click();
-    t.is(await page.locator(".panel:not([open]):visible").count(), 0);
+    t.true((await page.locator("#details .panel details:visible").count()) > 0);
+    t.is(await page.locator("#details details:not([open]):visible").count(), 0);
     await page.getByRole("button", { name: "Collapse all" }).click();
     t.is(await page.locator(".panel[open]:visible").count(), 0);
     t.deepEqual(errors, []);
@@ -178,7 +179,7 @@ test.serial("a link opens the case and the panel of its target [needs chromium]"
     ["case=2&t=12.430", selectTimeline(2)],
     ["case-2-latency-close", selectTimeline(2)],
     ["case-2-latency-whole", selectTimeline(2)],
-    ["case-1"],
+    ["case-1", selectTimeline(1)],
     ["why"],
     ["defaults"],
     ["cases-figures", "cases"],

@@ -1,10 +1,11 @@
-/** An address restores the view of every kind of page, and printing cuts nothing off. */
+/** An address restores the view of every kind of page, and printing cuts off or shrinks nothing. */
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
-import type { Page } from "playwright-core";
+import type { Locator, Page } from "playwright-core";
 import {
+  listIllegibleInPrint,
   listUnprinted,
   openAddress,
   openBrowser,
@@ -116,7 +117,7 @@ for (const [kind, steps] of Object.entries(changes))
 
 for (const kind of pageKinds)
   test.serial(
-    `printing keeps every row, column and label of the page: ${kind} [needs chromium] [needs pdftotext]`,
+    `printing keeps every row, column and label, at 6 pt or more, of the page: ${kind} [needs chromium] [needs pdftotext]`,
     async (t) => {
       const { page } = await open(t, kind);
       // An open panel can contain further ones.
@@ -126,6 +127,7 @@ for (const kind of pageKinds)
         await page.waitForTimeout(100);
       }
       t.deepEqual(await listUnprinted(page), []);
+      t.deepEqual(await listIllegibleInPrint(page), []);
       if (kind === "study" || kind === "property") {
         t.is(await page.locator("#study .limits line").count(), kind === "study" ? 2 : 1);
         t.regex(await printToText(page), /at most 7 s.*\b7 s\b/s);
@@ -214,3 +216,90 @@ for (const line of [
     t.false(page.includes(other));
     t.false((await readPage(directory)).includes("in a folder that contains"));
   });
+
+const isInWindow = (element: Locator): Promise<boolean> =>
+  element.evaluate((it, height) => {
+    const { top, bottom } = it.getBoundingClientRect();
+    return bottom > 0 && top < height;
+  }, lowWindow.height - 60);
+
+/** No chart of a page is on the first screen of this window, or shares a screen with the next one. */
+const lowWindow = { width: 800, height: 360 };
+
+async function reopen(page: Page): Promise<void> {
+  const address = page.url();
+  await page.goto("about:blank");
+  await page.goto(address);
+}
+
+for (const kind of ["report", "plan"] as const)
+  test.serial(
+    `the address leads to the chart that was zoomed, and each saved chart has its own name: ${kind} [needs chromium]`,
+    async (t) => {
+      const { page, errors } = await open(t, kind);
+      await page.setViewportSize(lowWindow);
+      const figures = await page.locator(".viewer:visible").all();
+      const names = [];
+      for (const figure of figures) {
+        const saved = page.waitForEvent("download");
+        await figure.getByRole("button", { name: "Save as CSV" }).click();
+        names.push((await saved).suggestedFilename());
+        await figure.getByRole("button", { name: "Zoom in" }).click();
+        await reopen(page);
+        t.true(await isInWindow(figure), page.url());
+      }
+      const expected = {
+        report: ["two-seed-1-cassandra-ONE-timeline.csv", "two-seed-1-dynamodb-timeline.csv"],
+        plan: ["my-table-my-table-RCU.csv", "my-table-my-table-WCU.csv"],
+      };
+      t.deepEqual([names.sort(), errors], [expected[kind], []]);
+    },
+  );
+
+test.serial(
+  "a link leads to a case's chart, and to what was used last [needs chromium]",
+  async (t) => {
+    const { page } = await open(t, "report");
+    await page.setViewportSize(lowWindow);
+    for (const number of [1, 2]) {
+      await page.locator(`#cases a[href="#case-${number}"]`).click();
+      await waitUntil(page, `!document.getElementById("case-${number}").hidden`);
+      t.true(await isInWindow(page.locator(`[data-chart=timeline][data-case="${number}"]`)));
+    }
+    const steps: readonly (readonly [Change, place: string])[] = [
+      [(it) => it.locator("[data-incident]:visible p a").first().click(), "#incidents .viewer"],
+      [(it) => it.locator("[data-example]:visible").first().click(), ".request-card:visible"],
+      [(it) => zoomIn(it, "#incidents"), "#incidents .viewer"],
+      [(it) => it.locator("[type=search]:visible").fill("put"), "[type=search]:visible"],
+      [(it) => it.selectOption("#case-switcher", "case-2"), "#case-2"],
+    ];
+    for (const [change, place] of steps) {
+      await change(page);
+      await reopen(page);
+      t.true(await isInWindow(page.locator(place).first()), `${place} at ${page.url()}`);
+    }
+  },
+);
+
+test.serial(
+  "a comparison saves its folder's results.json, and has its legend first [needs chromium]",
+  async (t) => {
+    const { type, directory } = createTestCli(t);
+    writeFileSync(
+      join(directory, "two.yaml"),
+      "systems: [dynamodb, cassandra]\nworkload: { rate: 9/s, reads: strong }\nduration: 1s",
+    );
+    await type("compare", "two.yaml", "--seed", "1", "--jobs", "1", "--out", "o");
+    const read = (name: string) => readFileSync(join(directory, "o", name), "utf8");
+    const viewport = { width: 390, height: 844 };
+    const { page } = await openPage(t, await openBrowser(t), read("report.html"), { viewport });
+    const [legend, table] = await Promise.all(
+      [".cell-key", "#cases .scorecard"].map((each) => page.locator(each).boundingBox()),
+    );
+    t.true(legend!.y < table!.y);
+    await openPanel(page, "raw");
+    const saved = page.waitForEvent("download");
+    await page.click("#download");
+    t.is(readFileSync(await (await saved).path(), "utf8"), read("results.json"));
+  },
+);

@@ -41,8 +41,10 @@ export interface RolePosition {
 }
 
 export const stageWidth = 1120;
-/** The width of the layout for phones, in which zones wrap onto further rows. */
+/** The width of the layout for phones. Below `stageWidth`, zones wrap onto further rows. */
 const narrowWidth = 356;
+/** The width of the stills that replace the player in print. A sheet shrinks them by a fifth. */
+const paperWidth = 880;
 const stillRowHeight = 132;
 const logHeight = 44;
 export const logWidth = 104;
@@ -51,10 +53,13 @@ const rowCenters = { keeper: 100, between: 216, client: 274 } as const;
 const parts = ["keeper", "between", "client"] as const;
 const [zoneGap, roleGap] = [6, 4];
 
-export function layOutAnimation(animation: Animation): AnimationLayout {
-  const full = layOut(animation, false);
-  return full.width <= stageWidth ? full : layOut(animation, true);
+export function layOutAnimation(animation: Animation, width = stageWidth): AnimationLayout {
+  const full = layOut(animation, false, width);
+  return full.width <= width ? full : layOut(animation, true, width);
 }
+
+export const layOutForPaper = (animation: Animation): AnimationLayout =>
+  layOutAnimation(animation, paperWidth);
 
 export const layOutForPhone = (animation: Animation): AnimationLayout =>
   layOut(animation, false, narrowWidth);
@@ -97,7 +102,7 @@ const measureRow = (row: readonly SizedRole[]): number =>
   row.reduce((total, { width }) => total + width + roleGap, 0);
 
 /** A compact layout leaves machine names to the tooltips. */
-function layOut(animation: Animation, isCompact: boolean, width = stageWidth): AnimationLayout {
+function layOut(animation: Animation, isCompact: boolean, width: number): AnimationLayout {
   const sizedRoles = animation.roles.map((role) => {
     const isNameOnly = width === narrowWidth && role.part === "between";
     return measureRole(isNameOnly ? { ...role, label: "" } : role, animation, isCompact);
@@ -153,7 +158,7 @@ function layOutZones(
   const rows: number[][] = [[]];
   for (const width of minWidths) {
     const used = rows.at(-1)!.reduce((sum, each) => sum + each + zoneGap, 0);
-    if (total === narrowWidth && used > 0 && used + width > total) rows.push([]);
+    if (total < stageWidth && used > 0 && used + width > total) rows.push([]);
     rows.at(-1)!.push(width);
   }
   const inset = logs ? logHeight : 0;

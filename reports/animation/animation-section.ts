@@ -6,7 +6,7 @@ import { instantText } from "../../sim/parts/text/number-text.ts";
 import { playerScript } from "../layout/page-scripts.generated.ts";
 import { animationPlayerStyle } from "../style/sheets.generated.ts";
 import { type Markup, type MarkupPart, markup, trusted } from "../text/escape.ts";
-import { stageWidth } from "./animation-layout.ts";
+import { layOutForPaper, stageWidth } from "./animation-layout.ts";
 import { drawOperationOrder } from "./animation-operations.ts";
 import {
   drawAnimationStage,
@@ -101,9 +101,10 @@ export function renderAnimation(
       ([time, playbackTime], index) => `${(index === 0 ? from : playbackTime).toFixed(2)}:${time}`,
     );
   });
+  const stillLayout = layOutForPaper(animation);
   const steps = animation.steps.map(
     (step, index) =>
-      markup`<li id="${id}=${String(index + 1)}"${step.isWrong && markup` class="is-wrong"`}><h3><a href="#${id}=${String(index + 1)}"><span>${String(index + 1)}. ${step.name}</span> <time>${instantText(step.at ?? step.from)}</time></a></h3>${drawAnimationStill(animation, index, layout)}<p>${step.text}</p><div class="film-events">${listEvents(step, index)}</div></li>
+      markup`<li id="${id}=${String(index + 1)}"${step.isWrong && markup` class="is-wrong"`}><h3><a href="#${id}=${String(index + 1)}"><span>${String(index + 1)}. ${step.name}</span> <time>${instantText(step.at ?? step.from)}</time></a></h3>${drawAnimationStill(animation, index, stillLayout)}<p>${step.text}</p><div class="film-events">${listEvents(step, index)}</div></li>
 `,
   );
   // A violation is often a matter of which request ended before another began.

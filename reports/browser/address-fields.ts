@@ -43,7 +43,9 @@ export function keepFields(fields: Readonly<Record<string, Field>>, show: () => 
     for (const control of field)
       control.addEventListener("input", () => {
         const value = getValue(field);
-        if (hasOwnView()) updateAddress({ [key]: value === getDefault(field) ? undefined : value });
+        const anchor = control.closest(".panel, section[id]")?.id;
+        if (hasOwnView())
+          updateAddress({ [key]: value === getDefault(field) ? undefined : value }, { anchor });
         show();
       });
   if (!hasOwnView()) return;

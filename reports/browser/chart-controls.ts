@@ -1,11 +1,11 @@
 /** Zooming, panning and selection with a mouse, fingers, buttons or the keyboard. */
 
-import { linkText } from "../../sim/parts/text/number-text.ts";
 import type { Chart, Span } from "../viewer/chart.ts";
 import type { ChartLayout } from "../viewer/draw-chart.ts";
 import { formatValue, getValueAt } from "../viewer/series-row.ts";
+import { formatInstant } from "../viewer/ticks.ts";
 import { createButton } from "./chart-export.ts";
-import { findEnclosing } from "./dom.ts";
+import { findEnclosing, selectAll } from "./dom.ts";
 import { showTooltip } from "./tooltip.ts";
 import { getView, setView } from "./view-state.ts";
 
@@ -32,12 +32,14 @@ export function getSpan({ chart: { span, axis }, end }: Figure): Span {
 }
 
 /** Returns the part of the view that leads a link back to this figure. */
-const locate = ({ canvas, caseNumber, chart }: Figure) => ({
-  ...(canvas.closest(".case") && { case: caseNumber }),
-  panel:
-    canvas.closest(".case .panel")?.id.replace(/^case-\d+-/, "") ??
-    (chart.id === "timeline" && canvas.closest(".case") ? chart.id : "lead"),
-});
+function locate({ canvas, caseNumber }: Figure) {
+  const scope = canvas.closest("[id]");
+  const position = selectAll(".canvas", scope ?? document).indexOf(canvas) + 1;
+  const suffix = position > 1 ? `.${position}` : "";
+  if (!canvas.closest(".case")) return { panel: scope ? scope.id + suffix : undefined };
+  const name = scope!.matches(".case") ? "timeline" : scope!.id.replace(/^case-\d+-/, "");
+  return { case: caseNumber, panel: name + suffix };
+}
 
 function showRange(figure: Figure, start: number, wanted: number, isTransient = false): void {
   const length = Math.round(Math.min(figure.end, Math.max(minSpanLength, wanted)));
@@ -88,7 +90,7 @@ export function drawOverlay({ canvas, layout }: Figure, className: string, span?
   canvas.append(overlay);
 }
 
-function describeTime(rows: ChartLayout["rows"], time: number): string {
+function describeTime(rows: ChartLayout["rows"], time: number, span: Span): string {
   const lines = rows.flatMap(({ row }) => {
     if (row.kind === "messages") return [];
     const prefix = rows.length > 1 ? `${row.label}: ` : "";
@@ -101,7 +103,7 @@ function describeTime(rows: ChartLayout["rows"], time: number): string {
       return value === null ? [] : `${prefix}${series.name} ${formatValue(value, row.unit)}`;
     });
   });
-  return [`${linkText(time)} s`, ...lines].join("\n");
+  return [formatInstant(time, span), ...lines].join("\n");
 }
 
 function selectNearestRequest({ layout, caseNumber }: Figure): void {
@@ -125,7 +127,7 @@ function moveCursor(figure: Figure, direction: number): void {
   setView({ ...locate(figure), t });
   const { rows, frame } = figure.layout!;
   const box = figure.canvas.getBoundingClientRect();
-  showTooltip(describeTime(rows, t), box.left + frame.x(t), Math.max(0, box.top));
+  showTooltip(describeTime(rows, t, frame.span), box.left + frame.x(t), Math.max(0, box.top));
 }
 
 export function handleKey(figure: Figure, event: KeyboardEvent): void {
@@ -164,7 +166,11 @@ export function enablePointer(figure: Figure, showCursor: (time?: number) => voi
     const y = event.clientY - canvas.getBoundingClientRect().top;
     const rows = figure.layout!.rows.filter(({ top, bottom }) => top <= y && y <= bottom);
     const shape = findEnclosing(event, rows.length > 0 ? "[data-tip]:not(.shade)" : "[data-tip]");
-    showTooltip(shape?.dataset.tip ?? describeTime(rows, time), event.clientX, event.clientY);
+    showTooltip(
+      shape?.dataset.tip ?? describeTime(rows, time, getSpan(figure)),
+      event.clientX,
+      event.clientY,
+    );
     showCursor(time);
   };
   canvas.onpointerdown = (event) => {

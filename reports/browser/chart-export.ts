@@ -5,6 +5,7 @@ import { type CsvCell, formatCsvRow } from "../text/csv.ts";
 import { appendSvg, saveFile, selectAll, setAttributes } from "./dom.ts";
 
 interface ChartExport {
+  /** Distinguishes the chart from the others of its case. */
   readonly name: string;
   readonly title: string;
   readonly svg: SVGSVGElement;
@@ -32,11 +33,29 @@ function copyWithStyles(source: Element): Element {
   return copy;
 }
 
+const readCaseName = (svg: Element): string | undefined =>
+  svg
+    .closest(".pane,.case")
+    ?.querySelector(".pane-heading h3,.case-heading h2")
+    ?.textContent.trim();
+
+/** Names a file after the page's subject, the case and the chart, as in `lost-seed-1-postgres-timeline`. */
+function nameFile({ svg, name }: ChartExport): string {
+  const subject = document
+    .querySelector(".topline b")
+    ?.textContent.replace(/^.*[/\\]|\.(ya?ml|json)\b/g, "");
+  // File systems limit a name to 255 bytes.
+  const parts = [subject, readCaseName(svg), name].map((text = "") =>
+    (text.match(/[\p{L}\p{N}]+/gu) ?? []).join("-").slice(0, 60),
+  );
+  return parts.filter(Boolean).join("-");
+}
+
 /** A picture leaves its page, so it names its case and says what was simulated. */
 function describeSource(svg: Element): readonly string[] {
-  const heading = svg.closest(".pane,.case")?.querySelector(".pane-heading h3,.case-heading h2");
+  const caseName = readCaseName(svg);
   const setup = document.querySelector(".simulated")?.textContent ?? "Simulated by Quorate";
-  return [...(heading ? [`Case: ${heading.textContent.trim()}`] : []), setup];
+  return [...(caseName ? [`Case: ${caseName}`] : []), setup];
 }
 
 function serializeSvg({ svg, title, keys = [] }: ChartExport): string {
@@ -101,8 +120,7 @@ export function createToolbar(getChart: () => ChartExport, hint = ""): HTMLEleme
   const buttons = Object.entries(formats).map(([format, encode]) =>
     createButton(format, `Save as ${format}`, async () => {
       const chart = getChart();
-      const download = `${chart.name.replace(/\W+/g, "-")}.${format.toLowerCase()}`;
-      saveFile(download, await encode(chart));
+      saveFile(`${nameFile(chart)}.${format.toLowerCase()}`, await encode(chart));
     }),
   );
   toolbar.append(Object.assign(document.createElement("span"), { textContent: hint }), ...buttons);

@@ -1,7 +1,7 @@
 /** DOM helpers for the page scripts. */
 
-/** The width in pixels at which charts are drawn for a sheet of paper. */
-export const printWidth = 720;
+/** The size in pixels at which charts are drawn for a sheet of paper. It leaves room for a caption. */
+export const [printWidth, maxPrintHeight] = [720, 780];
 
 export const selectAll = <Found extends Element = HTMLElement>(
   selector: string,

@@ -207,7 +207,7 @@ function mountCase(inspector: HTMLElement): void {
 
 function zoomTo(number: number, [start = 0, end = 0]: readonly number[]): void {
   const margin = Math.ceil((end - start) / 10) + 50;
-  setView({ from: Math.max(0, start - margin), until: end + margin });
+  setView({ from: Math.max(0, start - margin), until: end + margin, panel: "timeline" });
   findTimeline(number)?.scrollIntoView({ block: "end" });
 }
 

@@ -10,8 +10,9 @@ const expandButton = document.querySelector<HTMLElement>("#expand-all");
 
 const listPanels = (root?: ParentNode) => selectAll<HTMLDetailsElement>(".panel", root);
 const listVisiblePanels = () => listPanels().filter((panel) => !panel.closest("[hidden]"));
-/** The panels that "Expand all" controls: those of the selected case and those of the whole run. */
-const listExpandablePanels = () => listVisiblePanels().filter((panel) => panel.closest("#details"));
+/** "Expand all" controls the panels of the selected case and of the whole run, and the lists in them. */
+const listExpandablePanels = () =>
+  selectAll<HTMLDetailsElement>("#details details").filter((each) => !each.closest("[hidden]"));
 
 /** Opens a panel. The first time, this draws its content and dispatches `panelopen`. */
 function openPanel(panel: HTMLDetailsElement): void {
@@ -77,6 +78,7 @@ function switchCase(id: string): void {
     op: undefined,
     ev: undefined,
     incident: undefined,
+    panel: undefined,
   });
 }
 
@@ -98,8 +100,12 @@ export function enablePanels(): void {
   });
   keepDisclosures(setOpen);
   expandButton?.addEventListener("click", () => {
-    const panels = listExpandablePanels();
-    const isOpen = panels.some((panel) => !panel.open);
-    for (const panel of panels) setOpen(panel, isOpen);
+    const isOpen = listExpandablePanels().some((panel) => !panel.open);
+    const setAll = () => {
+      for (const panel of listExpandablePanels()) setOpen(panel, isOpen);
+    };
+    setAll();
+    // The lists that this has just drawn wait until `keepDisclosures` has seen them closed.
+    queueMicrotask(setAll);
   });
 }

@@ -120,7 +120,7 @@ function createPlayer(section: HTMLElement): void {
   const usesUrl = section.id === "film" && hasOwnView();
 
   function updateUrl(): void {
-    if (usesUrl) updateAddress(getPosition(), { anchor: "" });
+    if (usesUrl) updateAddress({ ...getPosition(), panel: undefined }, { anchor: "" });
   }
   const move = (seekTo: (target: number) => void, target: number) => (): void => {
     seekTo(target);

@@ -23,6 +23,12 @@ export interface StudyChart {
   readonly options: Plot.PlotOptions;
 }
 
+/** In pixels. A chart with more rows than fit is divided into several. */
+interface ChartSize {
+  readonly width: number;
+  readonly maxHeight?: number;
+}
+
 /** The theme's variables are named after their main use. Red and amber would suggest harm. */
 export const seriesColors = Object.values({
   ...{ blue: "ok", teal: "b0", violet: "b1", olive: "b2" },
@@ -173,7 +179,20 @@ function createTrend(data: StudyData, metric: ChartMetric, width: number): Study
   ];
 }
 
-function createHeatMaps(data: StudyData, metric: ChartMetric, width: number): StudyChart[] {
+/** Divides rows among charts of at most `maxHeight` pixels. A range excludes its end. */
+function listRowRanges(count: number, rowHeight: number, maxHeight: number) {
+  const size = Math.min(count, Math.floor((maxHeight - 72) / rowHeight));
+  return Array.from({ length: Math.ceil(count / size) }, (_, part) => {
+    const [from, until] = [part * size, Math.min(count, (part + 1) * size)];
+    return { from, until, has: (row: number) => row >= from && row < until };
+  });
+}
+
+function createHeatMaps(
+  data: StudyData,
+  metric: ChartMetric,
+  { width, maxHeight }: Required<ChartSize>,
+): StudyChart[] {
   const [columns, rows] = data.vary;
   const panels = listDistinct(data.points.map(({ panel }) => panel));
   if (columns === undefined || rows === undefined || panels.length > maxHeatMaps) return [];
@@ -186,9 +205,12 @@ function createHeatMaps(data: StudyData, metric: ChartMetric, width: number): St
     (it) => it.seed === metric.spreads[it.point]!.worstSeed,
   );
   const hasText = (width - marginLeft) / columns.values.length >= 52;
-  return panels.map((name) => {
+  const ranges = listRowRanges(rows.values.length, 40, maxHeight);
+  const parts = panels.flatMap((name) => ranges.map((range) => ({ name, ...range })));
+  const rowScale = createValueScale(rows, Number.POSITIVE_INFINITY);
+  return parts.map(({ name, from, until, has }) => {
     const cells = data.points.flatMap(({ panel, position: [x = 0, y = 0] }, point) =>
-      panel === name ? [{ point, x, y, ...metric.spreads[point] }] : [],
+      panel === name && has(y) ? [{ point, x, y, ...metric.spreads[point] }] : [],
     );
     const marks = [
       Plot.rect(cells, {
@@ -212,11 +234,16 @@ function createHeatMaps(data: StudyData, metric: ChartMetric, width: number): St
       ),
       options: {
         ...frame,
-        height: 72 + 40 * rows.values.length,
+        height: 72 + 40 * (until - from),
         marginLeft,
         marginRight: 0,
         x: createValueScale(columns, width - marginLeft),
-        y: { ...createValueScale(rows, Number.POSITIVE_INFINITY), labelAnchor: "top" },
+        y: {
+          ...rowScale,
+          domain: [from - 0.5, until - 0.5],
+          ticks: rowScale.ticks.filter(has),
+          labelAnchor: "top",
+        },
         opacity: { type: "identity" },
         marks,
       },
@@ -224,59 +251,75 @@ function createHeatMaps(data: StudyData, metric: ChartMetric, width: number): St
   });
 }
 
-function createDistribution(data: StudyData, metric: ChartMetric, width: number): StudyChart {
+function createDistributions(
+  data: StudyData,
+  metric: ChartMetric,
+  { width, maxHeight }: Required<ChartSize>,
+): StudyChart[] {
   const { points } = data;
-  const spreads = listSpreads(data, metric);
-  const targets = listRuns(metric).map((run) => ({
-    ...run,
-    x: run.value,
-    y: run.point + getJitter(run.seed) * 0.3,
-  }));
   const wraps = points.some(({ label }) => label.length * characterWidth > width - 150);
+  const rowHeight = wraps ? 72 : 50;
   const labels = points.map(({ label }, point) => {
     const spread = metric.spreads[point];
     const value = spread
       ? `${hasSpread(metric) ? "median " : ""}${spread.medianText}`
       : "not measured";
-    return `${shorten(label, Math.max(width - 20, 80))}:${wraps ? "\n" : " "}${value}`;
+    return {
+      point,
+      text: `${shorten(label, Math.max(width - 20, 80))}:${wraps ? "\n" : " "}${value}`,
+    };
   });
-  const marks = [
-    Plot.ruleY(spreads, { y: "point", x1: "min", x2: "max", stroke: "var(--faint)" }),
-    drawRuns(targets, ({ point }) => `var(--${points[point]!.isBaseline ? "soft" : "ok"})`),
-    Plot.ruleX(spreads, {
-      x: "p50",
-      y1: ({ point }) => point - 0.22,
-      y2: ({ point }) => point + 0.22,
-      strokeWidth: 2,
-    }),
-    Plot.ruleX(metric.limits, {
-      x: "value",
-      y1: ({ point }) => point - 0.3,
-      y2: ({ point }) => point + 0.3,
-      ...limitLine,
-    }),
-    Plot.text(labels, { y: (_, point) => point - 0.42, frameAnchor: "left" }),
-  ];
-  return {
-    kind: "distribution",
-    title: metric.label,
-    caption: `${describeRuns(targets)}${hasSpread(metric) ? " The vertical bar is the median." : ""}${describeLimit(metric)}`,
-    legend: [],
-    targets,
-    options: {
-      ...frame,
-      height: 32 + (wraps ? 72 : 50) * points.length,
-      marginLeft: 20,
-      marginBottom: 4,
-      x: {
-        ...createMetricScale(metric, width / 130, listLimits(metric)),
-        axis: "top",
-        label: null,
+  return listRowRanges(points.length, rowHeight, maxHeight).map(({ from, until, has }) => {
+    const select = <Row extends { readonly point: number }>(rows: readonly Row[]) =>
+      rows.filter(({ point }) => has(point));
+    const spreads = select(listSpreads(data, metric));
+    const targets = select(listRuns(metric)).map((run) => ({
+      ...run,
+      x: run.value,
+      y: run.point + getJitter(run.seed) * 0.3,
+    }));
+    const marks = [
+      Plot.ruleY(spreads, { y: "point", x1: "min", x2: "max", stroke: "var(--faint)" }),
+      drawRuns(targets, ({ point }) => `var(--${points[point]!.isBaseline ? "soft" : "ok"})`),
+      Plot.ruleX(spreads, {
+        x: "p50",
+        y1: ({ point }) => point - 0.22,
+        y2: ({ point }) => point + 0.22,
+        strokeWidth: 2,
+      }),
+      Plot.ruleX(select(metric.limits), {
+        x: "value",
+        y1: ({ point }) => point - 0.3,
+        y2: ({ point }) => point + 0.3,
+        ...limitLine,
+      }),
+      Plot.text(select(labels), {
+        text: "text",
+        y: ({ point }) => point - 0.42,
+        frameAnchor: "left",
+      }),
+    ];
+    return {
+      kind: "distribution",
+      title: metric.label,
+      caption: `${describeRuns(targets)}${hasSpread(metric) ? " The vertical bar is the median." : ""}${describeLimit(metric)}`,
+      legend: [],
+      targets,
+      options: {
+        ...frame,
+        height: 32 + rowHeight * (until - from),
+        marginLeft: 20,
+        marginBottom: 4,
+        x: {
+          ...createMetricScale(metric, width / 130, listLimits(metric)),
+          axis: "top",
+          label: null,
+        },
+        y: { axis: null, domain: [until - 0.65, from - 0.65] },
+        marks,
       },
-      y: { axis: null, domain: [points.length - 0.65, -0.65] },
-      marks,
-    },
-  };
+    };
+  });
 }
 
 function createTradeOff(data: StudyData, against: string | undefined, width: number): StudyChart[] {
@@ -304,15 +347,15 @@ function createTradeOff(data: StudyData, against: string | undefined, width: num
 export function listStudyCharts(
   data: StudyData,
   metric: ChartMetric,
-  width: number,
+  { width, maxHeight = Number.POSITIVE_INFINITY }: ChartSize,
   against = data.tradeOff[1],
 ): readonly StudyChart[] {
   // The trend and the distribution have the same dots.
   const [trend] = createTrend(data, metric, width);
   return [
     ...(trend ? [trend] : []),
-    ...createHeatMaps(data, metric, width),
-    ...(trend ? [] : [createDistribution(data, metric, width)]),
+    ...createHeatMaps(data, metric, { width, maxHeight }),
+    ...(trend ? [] : createDistributions(data, metric, { width, maxHeight })),
     ...createTradeOff(data, against, width),
   ];
 }

@@ -6,7 +6,14 @@ import type { CsvCell } from "../text/csv.ts";
 import { hasOwnView, onAddressChange, parseAddress, updateAddress } from "./address.ts";
 import { keepFields } from "./address-fields.ts";
 import { createToolbar } from "./chart-export.ts";
-import { appendSvg, enableCopyButtons, getById, printWidth, readJson } from "./dom.ts";
+import {
+  appendSvg,
+  enableCopyButtons,
+  getById,
+  maxPrintHeight,
+  printWidth,
+  readJson,
+} from "./dom.ts";
 import {
   drawStudyChart,
   listStudyCharts,
@@ -121,7 +128,7 @@ function createFigure(chart: StudyChart): HTMLElement {
     Object.assign(createElement("ul", ...keys), { className: "key-list" }),
     Object.assign(createElement("div", svg), { className: "wide", tabIndex: 0 }),
     createToolbar(() => ({
-      name: `study-${kind}`,
+      name: kind === "distribution" ? `${title} distribution` : title,
       title,
       svg: svg as SVGSVGElement,
       data: listChartRuns(chart),
@@ -135,12 +142,12 @@ function createFigure(chart: StudyChart): HTMLElement {
   return figure;
 }
 
-function draw(chartWidth = container.clientWidth): void {
+function draw(size = { width: container.clientWidth, maxHeight: Number.POSITIVE_INFINITY }): void {
   // The playground removes a study when its scenario changes.
   if (!container.isConnected) return;
-  width = chartWidth;
+  width = size.width;
   markers = [];
-  const charts = listStudyCharts(data, getMetric(), width, getField("against").value);
+  const charts = listStudyCharts(data, getMetric(), size, getField("against").value);
   container.replaceChildren(...charts.map(createFigure));
   select(selected.point, selected.seed);
 }
@@ -160,5 +167,5 @@ new ResizeObserver(() => {
   if (container.clientWidth > 0 && container.clientWidth !== width)
     requestAnimationFrame(() => draw());
 }).observe(container);
-addEventListener("beforeprint", () => draw(printWidth));
+addEventListener("beforeprint", () => draw({ width: printWidth, maxHeight: maxPrintHeight }));
 addEventListener("afterprint", () => draw());

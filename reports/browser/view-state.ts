@@ -14,7 +14,7 @@ export interface View {
   readonly t?: number | undefined;
   readonly op?: number | undefined;
   readonly ev?: number | undefined;
-  /** The panel in which the reader zoomed, such as "indexes". */
+  /** The chart in which the reader zoomed, such as "indexes", or "indexes.2" for that panel's second one. */
   readonly panel?: string | undefined;
 }
 
@@ -49,7 +49,9 @@ export const getView = (): View => view;
 
 /** Browsers limit how often the URL may change, so the steps of a gesture are `isTransient`. */
 export function setView(change: View, { isTransient = false } = {}): void {
-  const next = { ...view, ...change };
+  // A link leads to what the reader used last, so a new selection replaces the zoomed chart.
+  const isSelection = (change.op ?? change.ev) !== undefined;
+  const next = { ...view, ...(isSelection && { panel: undefined }), ...change };
   if (!isTransient && hasOwnView()) {
     const values = keys.map((key) => {
       const value = next[key];

@@ -1,6 +1,6 @@
 /** Draws the figures of `viewer/figure.ts`, and redraws the visible ones when the view changes. */
 
-import { layOutAligned } from "../viewer/align-charts.ts";
+import { drawInParts, layOutAligned } from "../viewer/align-charts.ts";
 import type { Chart, Drawing, RowFrame } from "../viewer/chart.ts";
 import { listChartData } from "../viewer/chart-csv.ts";
 import { type RequestTable, unpackRequests } from "../viewer/request-table.ts";
@@ -13,7 +13,7 @@ import {
   handleKey,
 } from "./chart-controls.ts";
 import { createToolbar } from "./chart-export.ts";
-import { printWidth, selectAll } from "./dom.ts";
+import { maxPrintHeight, printWidth, selectAll } from "./dom.ts";
 import { mountIncidents } from "./incidents.ts";
 import { readData } from "./page-data.ts";
 import { showTooltip } from "./tooltip.ts";
@@ -61,7 +61,8 @@ function getDrawOptions(figure: Figure, width: number) {
 }
 
 /** Does nothing if the figure is hidden or up to date. */
-function draw(figure: Figure, width = figure.canvas.clientWidth): void {
+function draw(figure: Figure): void {
+  const width = figure.canvas.clientWidth;
   if (width < 100) return;
   const [{ span, op }, drawn] = [getDrawOptions(figure, width), figure.layout?.frame];
   const isSameSpan = drawn?.span.from === span.from && drawn.span.until === span.until;
@@ -107,12 +108,16 @@ addEventListener("resize", drawVisible);
 addEventListener("toggle", drawVisible, true);
 addEventListener("touchmove", () => showTooltip(""));
 
-/** Call this again after opening panels for printing. */
-export function drawForPrinting(): void {
+function drawForPrinting(): void {
   isPrinting = true;
-  for (const figure of figures) if (figure.canvas.clientWidth > 0) draw(figure, printWidth);
+  for (const figure of figures) {
+    if (figure.canvas.clientWidth === 0) continue;
+    const parts = drawInParts(figure.chart, getDrawOptions(figure, printWidth), maxPrintHeight);
+    figure.canvas.innerHTML = parts.map(({ markup }) => markup).join("");
+    delete figure.layout;
+  }
 }
-addEventListener("beforeprint", () => drawForPrinting());
+addEventListener("beforeprint", drawForPrinting);
 addEventListener("afterprint", () => {
   isPrinting = false;
   drawVisible();
@@ -132,9 +137,11 @@ export function mountViewer(root: ParentNode): void {
       () => {
         draw(figure);
         const [svg, data] = [canvas.querySelector("svg")!, listChartData(chart, figure.layout!)];
-        return { name: `case-${caseNumber}-${chart.id}`, title: svg.ariaLabel ?? "", svg, data };
+        return { name: chart.id, title: svg.ariaLabel ?? "", svg, data };
       },
-      chart.axis ? "" : "Drag to zoom",
+      chart.axis
+        ? ""
+        : `Drag to zoom${chart.rows.some((row) => row.isDetail) ? ", which adds rows" : ""}`,
     );
     canvas.after(toolbar);
     figures.add(figure);

@@ -48,21 +48,13 @@ ${setup && markup`<p class="simulated">Simulated: ${setup}</p>`}${notice}${answe
 `;
 }
 
-/** A long list scrolls, so that it does not push the picture far down. */
-export const renderScrollable = (name: string, content: MarkupPart): MarkupPart =>
-  content &&
-  markup`<div class="scrollable" tabindex="0" role="group" aria-label="${name}">${content}</div>`;
-
 export function renderAnswer(answer: PageAnswer): Markup {
   const { tone, label, opening, verdict, suffix, caseAnswers: cases = [], details = [] } = answer;
   const renderOutcome = (own: OutcomeTone, text: string) =>
     markup`<b class="outcome"><span aria-hidden="true">${toneSymbols[own]}</span> ${text}</b>`;
   const finding =
     cases.length > 0
-      ? renderScrollable(
-          "Answers",
-          markup`<dl class="case-answers">${cases.map((it) => markup`<dt class="is-${it.tone}">${renderOutcome(it.tone, it.name)}</dt><dd>${it.text}</dd>`)}</dl>`,
-        )
+      ? markup`<dl class="case-answers">${cases.map((it) => markup`<dt class="is-${it.tone}">${renderOutcome(it.tone, it.name)}</dt><dd>${it.text}</dd>`)}</dl>`
       : markup`<p class="finding">${renderOutcome(verdict === "broken" ? "bad" : tone, label)}${suffix}</p>`;
   return markup`<div class="result${verdict === "broken" && " broken"}">${opening && markup`<p class="answer">${opening}</p>`}${finding}${details.map((text) => text && markup`<p class="answer">${text}</p>`)}</div>`;
 }

@@ -18,13 +18,7 @@ import {
   verdictSymbols,
 } from "../summary/layout.ts";
 import { type Markup, type MarkupPart, markup } from "../text/escape.ts";
-import {
-  type PageAnswer,
-  type PageHeader,
-  renderAnswer,
-  renderPageHeader,
-  renderScrollable,
-} from "./page-header.ts";
+import { type PageAnswer, type PageHeader, renderAnswer, renderPageHeader } from "./page-header.ts";
 import { type FileLink, renderGroup, renderScorecard } from "./scorecard-table.ts";
 import { renderVerdictBadge } from "./verdict-badge.ts";
 
@@ -73,6 +67,11 @@ function openWithExpectations({ layout, answer, expectationAnswer }: ResultSumma
     details: [markup`${toneSymbols[answer.tone]} ${answer.label}${suffix}`, ...details],
   };
 }
+
+/** A long list of explanations scrolls, so that it does not push the picture far down. Answers never do. */
+const renderScrollable = (name: string, content: MarkupPart): MarkupPart =>
+  content &&
+  markup`<div class="scrollable" tabindex="0" role="group" aria-label="${name}">${content}</div>`;
 
 function renderTablesAndNotes({ layout, linkFile }: ResultSummary): MarkupPart {
   const { tables = [], lines = [], hints = [] } = layout;

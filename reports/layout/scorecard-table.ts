@@ -39,8 +39,8 @@ export function renderScorecard(scorecard: Scorecard, linkFile = linkNeighbor): 
     ) => markup`${renderGroup(row.group, headings.length)}<tr>${renderName(row, subject)}${renderCells(row)}</tr>
 `,
   );
-  return markup`<div class="wide" tabindex="0" role="group" aria-label="Scorecard"><table class="scorecard${isTinted && " tinted"}"><thead><tr>${headings.map((text) => markup`<th scope="col">${text}</th>`)}</tr></thead><tbody>
-${body}</tbody>${footer}</table></div>${keys && markup`<ul class="key-list cell-key">${keys}</ul>`}${notes.length > 0 && markup`<p class="small soft scorecard-notes">${notes.join(" ")}</p>`}`;
+  return markup`${keys && markup`<ul class="key-list cell-key">${keys}</ul>`}<div class="wide" tabindex="0" role="group" aria-label="Scorecard"><table class="scorecard${isTinted && " tinted"}"><thead><tr>${headings.map((text) => markup`<th scope="col">${text}</th>`)}</tr></thead><tbody>
+${body}</tbody>${footer}</table></div>${notes.length > 0 && markup`<p class="small soft scorecard-notes">${notes.join(" ")}</p>`}`;
 }
 
 export const renderGroup = (group: ScorecardRow["group"], span: number) =>

@@ -35,7 +35,7 @@ function renderBillTable(bill: CaseBill, basis: BillBasis): Markup {
       cell: (row) => row[index] ?? "",
     }),
   );
-  return markup`<div class="wide" tabindex="0">${renderHtmlTable({ columns, rows: billRows(bill, basis) })}</div>`;
+  return markup`<div class="wide" tabindex="0">${renderHtmlTable({ columns, rows: billRows(bill, basis), attributes: markup` class="bill"` })}</div>`;
 }
 
 const renderNote = (sentences: readonly string[]): Markup =>

@@ -60,6 +60,12 @@ test("the page uses CloudWatch's names, and has no check mark beside throttling"
   t.notRegex(served, /Provisioned\w+CapacityUnits/);
 });
 
+test("a Yes with a warning says so in words, and has no question mark", (t) => {
+  const plan = planCapacity({ load: { length: "1min" } });
+  const page = renderWithoutScript(plan, { command, warnings: ["No traffic was given."] });
+  t.regex(page, /▲<\/span> Yes, with caveats<.*No traffic was given/);
+});
+
 test("the page is accessible, makes no requests and shows user text as text [needs chromium]", async (t) => {
   const browser = await openBrowser(t);
   const alternatives = [{ what: hostile, flags: hostile, throttledShare: 0, monthlyCost: 1 }];
@@ -76,6 +82,13 @@ test("the page is accessible, makes no requests and shows user text as text [nee
     t.is(await page.locator("img").count(), 0);
     t.true((await page.locator("h1").textContent())?.includes(hostile));
     t.is(await page.evaluate("document.documentElement.scrollWidth - innerWidth"), 0);
+    const edges = await page
+      .locator("#bill td:visible, #alternatives td")
+      .evaluateAll((all) => all.map((each) => each.getBoundingClientRect().right));
+    t.true(
+      Math.max(...edges) < page.viewportSize()!.width,
+      "every cost is visible without scrolling",
+    );
   }
 });
 

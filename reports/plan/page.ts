@@ -77,8 +77,9 @@ export function renderPlanContent(plan: CapacityPlan, options: PlanPageOptions):
   const { warnings = [], caseSummary: cases, otherCases = [] } = options;
   const isCertain = warnings.length === 0 && !options.opposites?.some((each) => each.changesAnswer);
   const isDegraded = isNo(answer) || (answer.isYes && !isUnthrottled);
-  const tone = isDegraded ? "degraded" : answer.isYes && isCertain ? "good" : "unknown";
-  const label = getAnswerWord(answer);
+  const hasCaveats = answer.isYes && !isCertain;
+  const tone = isDegraded || hasCaveats ? "degraded" : answer.isYes ? "good" : "unknown";
+  const label = `${getAnswerWord(answer)}${hasCaveats ? ", with caveats" : ""}`;
   const own = { tone, label, details: [getExplanation(answer), ...warnings] } as const;
   const header = renderPageHeader({
     command: "plan",

@@ -28,7 +28,7 @@ export function renderStudyFile(
   const leadMetrics = metric === undefined ? study.leadMetrics : [metric];
   const { data } = selectStudyData({ ...withServedLatencies(study), leadMetrics }, () => "");
   const shown = data.metrics.find(({ name }) => name === (metric ?? name));
-  const charts = shown ? listStudyCharts(data, shown, pictureWidth) : [];
+  const charts = shown ? listStudyCharts(data, shown, { width: pictureWidth }) : [];
   const chart = charts.find((each) => each.kind === (kind ?? each.kind));
   if (chart === undefined) throw new Error(`the study has no such chart of ${leadMetrics[0]}`);
   const caption = drawParagraph(chart.caption, { y: pictureTop, style: "soft" });

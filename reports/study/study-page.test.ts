@@ -3,7 +3,13 @@ import test from "ava";
 import type { FormatReplay, Study, Variation } from "../../properties/results/study-result.ts";
 import { StudyCollector } from "../../properties/study/collector.ts";
 import { listVariants } from "../../scenarios/engine/overrides/variants.ts";
-import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";
+import {
+  findAccessibilityViolations,
+  listIllegibleInPrint,
+  listUnprinted,
+  openBrowser,
+  openPage,
+} from "../browser.test-helper.ts";
 import { renderStudyFile } from "../readme/study-file.ts";
 import { selectStudyData } from "./study-data.ts";
 import { renderStudyPage } from "./study-page.ts";
@@ -115,4 +121,27 @@ test("the page is accessible, fits a phone and works without scripts [needs chro
   const { page } = await openPage(t, browser, render(study), { javaScriptEnabled: false });
   t.true((await page.textContent(".result"))!.includes(study.outcome.label));
   t.is(await page.locator("#summary tbody tr:visible").count(), 6);
+});
+
+test("without expectations, the effect of the varied values is part of the answer", (t) => {
+  const study = createStudy({ lease: grid.lease }, 2);
+  const detail = "Lag rose from 1 s at lease=1 to 2 s at 2";
+  const page = render({ ...study, outcome: { ...study.outcome, detail } });
+  const [answer, notes] = page.split('<div id="cases">');
+  t.true(answer!.includes(`<p class="answer">${detail}.</p>`));
+  t.false(notes!.includes(detail));
+});
+
+test("a chart with more rows than a sheet holds prints in parts [needs chromium] [needs pdftotext]", async (t) => {
+  const mode = Array.from({ length: 20 }, (_, index) => `mode${index}`);
+  const text = render(createStudy({ lease: ["1", "2"], mode }, 1));
+  const { page } = await openPage(t, await openBrowser(t), text);
+  t.deepEqual([await listIllegibleInPrint(page), await listUnprinted(page)], [[], []]);
+  const listKinds = () =>
+    page.evaluate(
+      `[...document.querySelectorAll("#study figure")].map(({ dataset }) => dataset.chart).join()`,
+    );
+  t.is(await listKinds(), "heat-map,distribution,trade-off");
+  await page.evaluate("dispatchEvent(new Event('beforeprint'))");
+  t.regex(`${await listKinds()}`, /^(heat-map,){2}(distribution,){3,4}trade-off$/);
 });

@@ -1,5 +1,6 @@
-/** Lines up the rows and the time axes of charts that are next to each other. */
+/** Lines up the rows and the time axes of charts that are next to each other, or follow one another on paper. */
 
+import type { Markup } from "../text/escape.ts";
 import type { Chart, Row } from "./chart.ts";
 import { type ChartLayout, type DrawOptions, layOutChart } from "./draw-chart.ts";
 
@@ -49,4 +50,14 @@ export function layOutAligned(
     const [chart, options] = charts[pane]!;
     return padding.some(Boolean) ? layOutChart(chart, { ...options, padding }) : layouts[pane]!;
   });
+}
+
+/** Draws a chart that is too tall as several charts, each with some of the rows and its own axis. */
+export function drawInParts(chart: Chart, options: DrawOptions, maxHeight: number): Markup[] {
+  const { svg, height, rows } = layOutChart(chart, options);
+  if (height <= maxHeight || rows.length < 2) return [svg];
+  const [sources, half] = [rows.map(({ source }) => source), Math.ceil(rows.length / 2)];
+  return [sources.slice(0, half), sources.slice(half)].flatMap((some) =>
+    drawInParts({ ...chart, rows: some }, options, maxHeight),
+  );
 }

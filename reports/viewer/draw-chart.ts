@@ -1,7 +1,7 @@
 /** Draws a chart as SVG text. It needs no DOM, so Node and the browser draw the same picture. */
 
 import { ln } from "../../sim/kernel/random/exact-math.ts";
-import { lengthText, linkText } from "../../sim/parts/text/number-text.ts";
+import { countText, lengthText, linkText } from "../../sim/parts/text/number-text.ts";
 import { measureText } from "../drawing/text-fit.ts";
 import { type Markup, type MarkupPart, markup } from "../text/escape.ts";
 import type {
@@ -198,7 +198,13 @@ export function layOutChart(chart: Chart, options: DrawOptions): ChartLayout {
   const markers = selectVisible(chart.markers?.map(toInterval), span);
   const bandLabels =
     bands.length > maxBands
-      ? [{ ...span, tone: "soft", label: "Zoom in to see the faults" }]
+      ? [
+          {
+            ...span,
+            tone: "soft",
+            label: `${countText(bands.length)} faults, too many to draw at this scale`,
+          },
+        ]
       : bands;
   append((below) => drawAnnotations(bandLabels, below, "start"));
   const plotTop = top;

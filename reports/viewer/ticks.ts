@@ -1,4 +1,4 @@
-import { countText, lengthText } from "../../sim/parts/text/number-text.ts";
+import { countText, lengthText, linkText } from "../../sim/parts/text/number-text.ts";
 import { measureText } from "../drawing/text-fit.ts";
 import type { Span } from "./chart.ts";
 
@@ -29,13 +29,39 @@ export function listMultiples({ from, until }: Span, step: number): number[] {
   return Array.from({ length }, (_, index) => (first + index) * step);
 }
 
+interface Unit {
+  /** In µs. */
+  readonly size: number;
+  readonly name: string;
+}
+
+/** A time late in a long run is given in the unit that an answer uses for it, however far the zoom. */
+const longUnits = [
+  { after: day, size: day, name: "d" },
+  { after: hour, size: hour, name: "h" },
+  { after: 10 * minute, size: minute, name: "min" },
+];
+const findLongUnit = ({ until }: Span) => longUnits.find(({ after }) => until > after);
+
 /** Formats a time with as many digits as distinguish multiples of `step`. */
-function formatTick(time: number, step: number, { until }: Span): string {
-  if (step >= day) return `${countText(time / day)} d`;
-  if (step >= hour) return `${countText(time / hour)} h`;
-  if (step >= minute) return `${countText(time / minute)} min`;
-  const [unit, name] = until < 1e5 ? [1e3, "ms"] : [second, "s"];
-  return `${(time / unit).toFixed(Math.max(0, String(unit).length - String(step).length))} ${name}`;
+function formatInUnit(time: number, step: number, { size, name }: Unit): string {
+  let digits = 0;
+  for (let scaled = step; scaled < size; scaled *= 10) digits += 1;
+  return `${digits === 0 ? countText(time / size) : (time / size).toFixed(digits)} ${name}`;
+}
+
+function chooseUnit(step: number, span: Span): Unit {
+  if (step >= minute) return findLongUnit(span) ?? { size: minute, name: "min" };
+  return (
+    findLongUnit(span) ??
+    (span.until < 1e5 ? { size: 1e3, name: "ms" } : { size: second, name: "s" })
+  );
+}
+
+/** Formats the time at a chart's cursor. */
+export function formatInstant(time: number, span: Span): string {
+  const unit = findLongUnit(span);
+  return unit ? formatInUnit(time, (span.until - span.from) / 200, unit) : `${linkText(time)} s`;
 }
 
 export function listDecadeTicks(
@@ -55,8 +81,13 @@ export const minTickSpacing = 45;
 /** Lists round times whose labels fit side by side in `width` pixels. */
 export function listTimeTicks(span: Span, width: number): { at: number; label: string }[] {
   const perPixel = (span.until - span.from) / width;
-  let step = roundDuration(minTickSpacing * perPixel);
-  while (step < (measureText(formatTick(span.until, step, span)) * 1.5 + 10) * perPixel)
-    step = roundDuration(step + 1);
-  return listMultiples(span, step).map((at) => ({ at, label: formatTick(at, step, span) }));
+  const unit = findLongUnit(span);
+  // Steps below a long unit are decimal fractions of it.
+  const round = (min: number) =>
+    unit && min < unit.size ? roundStep(min, unit.size / 1e6) : roundDuration(min);
+  const format = (time: number, step: number) => formatInUnit(time, step, chooseUnit(step, span));
+  let step = round(minTickSpacing * perPixel);
+  while (step < (measureText(format(span.until, step)) * 1.5 + 10) * perPixel)
+    step = round(step + 1);
+  return listMultiples(span, step).map((at) => ({ at, label: format(at, step) }));
 }

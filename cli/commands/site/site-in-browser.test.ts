@@ -7,6 +7,7 @@ import test, { type ExecutionContext } from "ava";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import {
   findAccessibilityViolations,
+  listIllegibleInPrint,
   listUnprinted,
   openAddress,
   openBrowser,
@@ -90,6 +91,7 @@ test.serial(
       t.is(pictures > 0, builtStops.includes(scenario), id);
       if (index < tourStops.length - 1) await stop.locator("[rel=next]").click();
     }
+    t.notRegex(await page.innerText("main"), /zoom/i, "the tour's charts cannot zoom");
     await page.locator(".stop:target [rel=prev]").click();
     t.is(page.url(), `${root}tour.html#gsi-lag`);
     const { out } = await type("run", "leader-election", "--seed", "1", "--no-report");
@@ -130,6 +132,9 @@ test.serial("search works by keyboard, and its query stays text [needs chromium]
     t.is((await listResults())[0], first);
     t.is(new URLSearchParams(new URL(page.url()).hash.slice(1)).get("q"), query);
   }
+  await page.locator("#query").fill("--set");
+  const marks = await page.locator("#matches mark").allTextContents();
+  t.deepEqual([...new Set(marks)], ["--set"]);
   await page.locator("#query").fill("casandra");
   t.regex(await readText(page, "#found"), /^\d+ results for words similar to/);
   const shown = (await listResults()).length;
@@ -202,6 +207,10 @@ test.serial(
     for (const file of ["docs/reports.html", "docs/example/gossip.mjs.html"]) {
       await page.goto(root + file);
       t.deepEqual(await listUnprinted(page), [], file);
+    }
+    for (const file of ["index.html", "tour.html", "docs/reports.html"]) {
+      await page.goto(root + file);
+      t.deepEqual(await listIllegibleInPrint(page), [], file);
     }
   },
 );

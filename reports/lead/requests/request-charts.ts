@@ -182,7 +182,7 @@ function buildLossRows({ recording, span }: CaseView): Row[] {
   );
 }
 
-const timelineNote = markup`<p class="small soft">Bars count each request once: when it was served, or else when it was sent. Zoom in for more rows and for single messages.</p>`;
+const timelineNote = markup`<p class="small soft">Bars count each request once: when it was served, or else when it was sent.</p>`;
 
 /** Renders the timeline of a case that the lead picture does not show. */
 export const renderCaseTimeline = (view: CaseView): Markup =>

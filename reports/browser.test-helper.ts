@@ -158,8 +158,9 @@ const listBrokenWords = `() => {
         const range = document.createRange();
         range.setStart(node, index);
         range.setEnd(node, index + word.length);
+        const lines = new Set([...range.getClientRects()].map(({ top }) => Math.round(top)));
         const isShown = node.parentElement.checkVisibility();
-        if (isShown && word.length < 30 && range.getClientRects().length > 1) problems.add('"' + word + '" is broken');
+        if (isShown && word.length < 30 && lines.size > 1) problems.add('"' + word + '" is broken');
       }
   }
   return [...problems];

@@ -2,7 +2,14 @@
 
 import * as Plot from "@observablehq/plot";
 import { measureText } from "../../properties/metrics/measure-text.ts";
-import type { ChartMetric, StudyData, VariedSetting } from "../study/study-protocol.ts";
+import {
+  characterWidth,
+  createMetricScale,
+  createValueScale,
+  listRowRanges,
+  shorten,
+} from "../study/chart-scales.ts";
+import type { ChartMetric, StudyData } from "../study/study-protocol.ts";
 
 /** A run that the reader can select, in the units of the chart's scales. */
 export interface Target {
@@ -44,15 +51,9 @@ export const seriesColors = Object.values({
 }).map((variable) => `var(--${variable})`);
 /** More heat maps than this cannot be compared at a glance, so none is drawn. */
 const maxHeatMaps = 12;
-const characterWidth = 7;
 const frame = { height: 320, marginLeft: 64, marginRight: 28, marginTop: 28, marginBottom: 44 };
-const axis = { labelArrow: "none", tickSize: 0, tickPadding: 8 } as const;
 
 const listDistinct = (names: readonly string[]): string[] => [...new Set(names)];
-const shorten = (text: string, width: number): string => {
-  const length = Math.floor(width / characterWidth);
-  return text.length > length ? `${text.slice(0, length / 2)}…${text.slice(1 - length / 2)}` : text;
-};
 /** Separates runs with equal values. The golden ratio spreads seeds evenly over ±0.5. */
 const getJitter = (seed: number): number => ((seed * 0.618034) % 1) - 0.5;
 
@@ -68,40 +69,6 @@ const listRuns = ({ spreads }: ChartMetric) =>
       isLowerBound: !!mark,
     })),
   );
-
-function createMetricScale(metric: ChartMetric, ticks: number, marks: readonly number[] = []) {
-  const { label, unit, spreads } = metric;
-  const ends = spreads.flatMap((spread) => (spread ? [spread.min, spread.max] : [])).concat(marks);
-  const [min, max] = [Math.min(...ends), Math.max(...ends)];
-  // An axis from 0 would hide the differences between shares near 100%.
-  const start =
-    unit === "share" && min > 0.5 && min < max ? Math.min(min, max - 0.01) : Math.min(0, min);
-  return {
-    ...axis,
-    label,
-    domain: [start, max > start ? max : start + 1],
-    nice: true,
-    grid: true,
-    ticks: unit === "count" || max === 0 ? Math.max(1, Math.min(ticks, max)) : ticks,
-    tickFormat: (value: number) =>
-      value === 0 ? "0" : measureText({ value, unit }).replace(/\.0+\b|(\.\d*?)0+\b/, "$1"),
-  };
-}
-
-/** Varied values need not be numbers, so they are evenly spaced. Crowded labels are left out. */
-function createValueScale({ name, values }: VariedSetting, width: number) {
-  const labels = values.map((value) => shorten(value, 112));
-  const needed = (Math.max(...labels.map(({ length }) => length)) + 1) * characterWidth;
-  const step = Math.max(1, Math.ceil((needed * values.length) / width));
-  return {
-    ...axis,
-    label: name,
-    labelAnchor: "center" as const,
-    domain: [-0.5, values.length - 0.5],
-    ticks: [...values.keys()].filter((index) => index % step === 0),
-    tickFormat: (index: number) => labels[index],
-  };
-}
 
 const drawRuns = (targets: readonly Target[], color: (target: Target) => string | undefined) => [
   Plot.dot(
@@ -177,15 +144,6 @@ function createTrend(data: StudyData, metric: ChartMetric, width: number): Study
   return [
     { kind: "trend", title, caption, legend: keys, targets, options: { ...frame, x, y, marks } },
   ];
-}
-
-/** Divides rows among charts of at most `maxHeight` pixels. A range excludes its end. */
-function listRowRanges(count: number, rowHeight: number, maxHeight: number) {
-  const size = Math.min(count, Math.floor((maxHeight - 72) / rowHeight));
-  return Array.from({ length: Math.ceil(count / size) }, (_, part) => {
-    const [from, until] = [part * size, Math.min(count, (part + 1) * size)];
-    return { from, until, has: (row: number) => row >= from && row < until };
-  });
 }
 
 function createHeatMaps(

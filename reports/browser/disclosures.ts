@@ -54,6 +54,8 @@ export function keepDisclosures(
   new MutationObserver((changes) => {
     if (changes.some(({ addedNodes }) => [...addedNodes].some(hasDisclosure))) restoreInserted();
   }).observe(document.body, { childList: true, subtree: true });
+  // "Expand all" opens the lists in a new panel before the observer could see them closed.
+  addEventListener("panelopen", restoreInserted);
   restoreInserted();
 
   // A link within the page replaces the whole fragment, but closes nothing.

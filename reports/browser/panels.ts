@@ -101,11 +101,8 @@ export function enablePanels(): void {
   keepDisclosures(setOpen);
   expandButton?.addEventListener("click", () => {
     const isOpen = listExpandablePanels().some((panel) => !panel.open);
-    const setAll = () => {
-      for (const panel of listExpandablePanels()) setOpen(panel, isOpen);
-    };
-    setAll();
-    // The lists that this has just drawn wait until `keepDisclosures` has seen them closed.
-    queueMicrotask(setAll);
+    // Opening a panel draws it, so its own lists exist only afterward.
+    for (const panel of listExpandablePanels()) setOpen(panel, isOpen);
+    for (const list of listExpandablePanels()) setOpen(list, isOpen);
   });
 }

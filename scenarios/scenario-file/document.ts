@@ -2,9 +2,9 @@
 
 import * as yaml from "yaml";
 import { type Document, isAlias, isMap, isNode, isScalar, isSeq, visit } from "yaml";
-import { InputError } from "../inputs/parsing.ts";
 import { type ParsedYaml, parseYaml, YamlLimitError } from "../inputs/yaml-reader.ts";
 import { limits } from "./limits.ts";
+import { describeMissingSpace, PositionError } from "./position-error.ts";
 
 /** The keys and list indexes that lead from the top of the file to a value. */
 export type Path = readonly (string | number)[];
@@ -23,11 +23,12 @@ export interface ParsedDocument {
   readonly beforeSwitch?: ParsedDocument;
 }
 
-/** @throws InputError for a syntax error or an exceeded limit */
+/** @throws PositionError for a syntax error or an exceeded limit */
 export function parseScenarioDocument(content: string, file: string): ParsedDocument {
   if (content.length > limits.characters) {
-    throw new InputError(
-      `${file}:1:1: the file is too large for a scenario: expected at most ${limits.characters / 1_024} KB`,
+    throw new PositionError(
+      `${file}:1:1`,
+      `the file is too large for a scenario: expected at most ${limits.characters / 1_024} KB`,
     );
   }
   // Text that was copied from a web page may have no-break spaces.
@@ -39,7 +40,7 @@ export function parseScenarioDocument(content: string, file: string): ParsedDocu
   try {
     parsed = parseYaml(text, yaml, { logLevel: "warn", schema: "core", stringKeys: true });
   } catch (error) {
-    throw new InputError(`${file}:1:1: ${describeLimit(error)}`);
+    throw new PositionError(`${file}:1:1`, describeLimit(error));
   }
   const { document } = parsed;
   const formatOffset = (offset: number): string => {
@@ -49,12 +50,12 @@ export function parseScenarioDocument(content: string, file: string): ParsedDocu
   const [warning] = document.warnings;
   const problem =
     parsed.problem ?? (warning && { ...warning, message: warning.message, offset: warning.pos[0] });
-  const strayLine = problem && parsed.findStrayLine();
-  if (strayLine) throw new InputError(`${formatOffset(strayLine.offset)}: ${strayLine.message}`);
+  const typo = (problem && parsed.findStrayLine()) ?? findMissingSpace(document, text);
+  if (typo) throw new PositionError(formatOffset(typo.offset), typo.message);
   if (problem !== undefined) {
     const language = /\.json$/i.test(file) ? "JSON" : "YAML";
     const cause = syntaxHints[problem.code] ?? problem.message;
-    throw new InputError(`${formatOffset(problem.offset)}: invalid ${language}: ${cause}`);
+    throw new PositionError(formatOffset(problem.offset), `invalid ${language}: ${cause}`);
   }
 
   try {
@@ -62,8 +63,26 @@ export function parseScenarioDocument(content: string, file: string): ParsedDocu
     checkSize(data, 0, { values: 0 });
     return { data, locate: (path, part) => formatOffset(findOffset(document, path, part)) };
   } catch (error) {
-    throw new InputError(`${formatOffset(findFirstAlias(document))}: ${describeLimit(error)}`);
+    throw new PositionError(formatOffset(findFirstAlias(document)), describeLimit(error));
   }
+}
+
+/** Finds a key that has swallowed its value. A valid key can have a colon too, as in "w:1: …". */
+function findMissingSpace(document: Document, text: string) {
+  let found: { readonly offset: number; readonly message: string } | undefined;
+  visit(document, {
+    Pair(_, { key, value }, ancestors) {
+      if (!isScalar(key) || key.type !== "PLAIN") return;
+      const [offset, end] = key.range!;
+      const source = text.slice(offset, end);
+      const parent = ancestors.at(-1);
+      const joinsLines = source.includes("\n") && isMap(parent) && !parent.flow;
+      const hasValue = value !== null && !joinsLines && !/:[[{]/.test(source);
+      const message = hasValue ? undefined : describeMissingSpace(source);
+      if (message !== undefined) found ??= { offset, message };
+    },
+  });
+  return found;
 }
 
 function findFirstAlias(document: Document): number {

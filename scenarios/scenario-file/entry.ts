@@ -6,9 +6,9 @@ import { didYouMean, suggestNearest } from "../../sim/parts/text/nearest.ts";
 import { InputError, isObject } from "../inputs/parsing.ts";
 import { parseShare } from "../inputs/workload/quantities.ts";
 import type { ParsedDocument, Path } from "./document.ts";
+import { describeMissingSpace, PositionError } from "./position-error.ts";
 
-export class EntryError extends InputError {
-  readonly position: string;
+export class EntryError extends PositionError {
   /** The value is invalid whatever the rest of the file says. */
   isStandalone = false;
   /** For an unknown key, the schema of its mapping. */
@@ -16,23 +16,11 @@ export class EntryError extends InputError {
   /** The key is valid, but has no effect. */
   isUnused = false;
   readonly path: Path;
-  /** The message without the position. */
-  readonly reason: string;
 
   constructor(position: string, path: Path, reason: string) {
-    super(`${position}: ${reason}`);
+    super(position, reason);
     this.path = path;
-    this.position = position;
-    this.reason = reason;
-    hideFields<EntryError>(
-      this,
-      "position",
-      "isStandalone",
-      "schema",
-      "isUnused",
-      "path",
-      "reason",
-    );
+    hideFields<EntryError>(this, "isStandalone", "schema", "isUnused", "path");
   }
 }
 
@@ -111,8 +99,15 @@ export class Entry {
     return this.reject(`invalid ${this.key} ${shown}: expected ${what}`);
   }
 
+  /** Call it where a mapping is expected. A block with only lines such as "rate:5/s" is a string. */
+  rejectMissingSpace(): void {
+    const message = this.isOverride ? undefined : describeMissingSpace(this.value);
+    if (message !== undefined) this.reject(message);
+  }
+
   /** The entries of a mapping whose keys the user chooses. */
   entries(what: string): readonly Entry[] {
+    this.rejectMissingSpace();
     return isObject(this.value) ? this.children() : this.expected(what);
   }
 

@@ -18,8 +18,10 @@ export interface FileFault {
 export function readFaultTimeline(list: Entry | undefined) {
   const example = "{at: 10s, crash: leader, for: 5s}";
   const entries = list?.items(`a list of faults, such as [${example}]`, limits.faults) ?? [];
-  for (const entry of entries)
+  for (const entry of entries) {
+    entry.rejectMissingSpace();
     if (!isObject(entry.value)) entry.expected(`a fault such as ${example}`);
+  }
   const { faults, lateHeals } = readTimeline(
     entries.map(({ value }) => value),
     (index, work) => {

@@ -27,6 +27,23 @@ const unreadableFiles = [
   ["systems: a\nsystems: b", "2:1: invalid YAML: this key appears twice"],
   ["systems:\n\t- mongodb", "2:1: invalid YAML: this line is indented with a tab"],
   ["systems: a\n---\nsystems: b", "2:1: invalid YAML: a second document starts here"],
+  ...[
+    ["systems: a\nduration:10s", "2:1", "duration: 10s"],
+    ["duration:10s\nsystems: a", "1:1", "duration: 10s"],
+    ["systems:[dynamo]", "1:1", "systems: […"],
+    ["systems:\n  - system:dynamo", "2:5", "system: dynamo"],
+    ["systems: dynamo\nworkload:{rate: 5/s}", "2:1", "workload: {…"],
+    ["systems: dynamo\nworkload:\n  rate:5/s", "3:3", "rate: 5/s"],
+    ["systems: dynamodb\ntable:\n  wcu:100", "3:3", "wcu: 100"],
+    ["systems: dynamo\nfaults: [{at:2s, crash:leader}]", "2:11", "at: 2s"],
+    ["systems: dynamo\nfaults:\n  - at: 2s\n    crash:leader", "4:5", "crash: leader"],
+    ["systems: dynamo\nfaults:\n  - at:2s\n    crash:leader", "3:5", "at: 2s"],
+  ].map(
+    ([text, position, fix]) =>
+      [text!, `${position}: a space is missing after the colon: expected "${fix}"`] as const,
+  ),
+  ["systems: [cassandra:ONE\nduration: 5s", "2:1: invalid YAML"],
+  ["systems: [casandra:ONE]", "1:11: unknown system"],
   ["systems: !Ref x", "1:10: invalid YAML: Unresolved tag"],
   ["systems: *all", "1:10: invalid YAML: the alias *all has no anchor"],
   ["[".repeat(100_000), "1:1: values are nested too deeply"],

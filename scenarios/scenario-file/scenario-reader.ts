@@ -94,6 +94,7 @@ export function openSource(
   const { flags = {}, readTable: readFile } = source.options;
   const edits = selectEdits(source.document, changes);
   const edited = applyEdits(source.document, edits);
+  new Entry(edited).rejectMissingSpace();
   if (!isObject(edited.data))
     new Entry(edited).fail(`the file is not a scenario: ${missingSystems}`);
   const tables: { from: string; described: ReturnType<TableReader> }[] = [];

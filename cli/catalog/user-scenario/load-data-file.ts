@@ -94,7 +94,11 @@ export async function loadDataFile(
     const parsed = await parseScenarioFile(text, options, edits).catch(async (error) => {
       if (!(error instanceof EntryError)) return rejectAsUsage(error);
       const { listAllErrors } = await import("./file-errors/all-errors.ts");
-      throw new UsageError(await listAllErrors(error, text, options, edits), { cause: error });
+      const errors = await listAllErrors(error, text, options, edits);
+      throw new UsageError(
+        errors.map(({ message }) => message),
+        { cause: error },
+      );
     });
     file = { texts, options, ...parsed };
     if (key) loaded.set(key, file);

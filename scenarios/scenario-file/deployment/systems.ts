@@ -155,6 +155,8 @@ function readSystem(
   defaultLabel: string | undefined,
 ): FileSystem {
   if (isObject(entry.value)) rejectNameAsKey(entry);
+  else if (String(entry.value).split(":")[0]! in systemSchema.properties)
+    entry.rejectMissingSpace();
   const fields = isObject(entry.value) ? entry.fields(systemSchema) : { system: entry };
   const { settings, client, expect, consistency } = fields;
   const spec = fields.system ?? entry.fail('the entry has no "system", such as system: mongodb');

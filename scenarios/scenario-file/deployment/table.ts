@@ -24,7 +24,10 @@ export type TableFields = Partial<Record<keyof typeof inlineTableSchema.properti
 
 export const readTableFields = (entry: Entry | undefined): TableFields => {
   if (entry === undefined) return {};
-  if (typeof entry.value === "string") return { file: entry };
+  if (typeof entry.value === "string") {
+    if (entry.value.split(":")[0]! in inlineTableSchema.properties) entry.rejectMissingSpace();
+    return { file: entry };
+  }
   if (!isObject(entry.value))
     entry.expected("the path of a table file, or keys such as {wcu: 100}");
   return entry.fields(inlineTableSchema);

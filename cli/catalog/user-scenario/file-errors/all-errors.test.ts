@@ -15,8 +15,10 @@ const options = { name: "f" };
 const listErrors = (text: string): Promise<readonly string[]> =>
   parseScenario(text, options).then(
     () => [],
-    (error) =>
-      error instanceof EntryError ? listAllErrors(error, text, options) : [error.message],
+    async (error) =>
+      (error instanceof EntryError ? await listAllErrors(error, text, options) : [error]).map(
+        ({ message }) => message,
+      ),
   );
 
 const listLines = async (text: string) =>

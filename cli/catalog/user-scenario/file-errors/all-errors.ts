@@ -13,6 +13,7 @@ import {
 } from "../../../../scenarios/scenario-file/document.ts";
 import { applyEdits } from "../../../../scenarios/scenario-file/edits.ts";
 import { EntryError } from "../../../../scenarios/scenario-file/entry.ts";
+import { PositionError } from "../../../../scenarios/scenario-file/position-error.ts";
 import {
   defaultFileName,
   openSource,
@@ -28,37 +29,39 @@ import { Draft } from "./draft.ts";
 
 const maxReadings = 50;
 
-/** Returns the messages in the order of the file, given the error that the reader has thrown. */
+/** Returns the errors in the order of the file, given the one that the reader has thrown. */
 export async function listAllErrors(
   first: EntryError,
   text: string,
   options: ParseScenarioOptions,
   changes: ScenarioOrigin["edits"] = {},
-): Promise<readonly string[]> {
-  if (first.path[0] === "controls") return [first.message];
+): Promise<readonly PositionError[]> {
+  if (first.path[0] === "controls") return [first];
   const edited = readEditedDocument(text, options, changes);
-  if (edited === undefined) return [first.message];
+  if (edited === undefined) return [first];
   const { edits, document } = edited;
   const file = new Draft(document.data);
-  const messages = new Map<Draft, string>();
+  const errors = new Map<Draft, PositionError>();
   const removed: string[] = [];
   for (let reading = 0; reading < maxReadings; reading += 1) {
     const found = await findError(file, { text, document, options });
-    if (reading === 0 && found?.error.message !== first.message) return [first.message];
+    if (reading === 0 && found?.error.message !== first.message) return [first];
     if (found === undefined) break;
     const isConsequence = mayFollowFrom(removed, found);
     const isLast = found.draft === file && (!isObject(file.value) || file.get("systems"));
     const section = await findSettingSection(file, found);
     const reason = repair(file, found, removed, Object.keys(edits), section) ?? found.error.reason;
     // A corrected key may turn out to need another value too.
-    const earlier = messages.get(found.draft);
-    const start = earlier ? `${earlier} With that key` : found.error.position;
-    if (!isConsequence) messages.set(found.draft, `${start}: ${reason}`);
+    const earlier = errors.get(found.draft);
+    const start = earlier ? `${earlier.reason} With that key: ` : "";
+    const { position } = earlier ?? found.error;
+    if (!isConsequence) errors.set(found.draft, new PositionError(position, start + reason));
     if (isLast) break;
   }
   const padNumbers = (line: string) => line.replace(/\d+/g, (digits) => digits.padStart(9));
-  return [...new Set(messages.values())].sort((one, other) =>
-    padNumbers(one) < padNumbers(other) ? -1 : 1,
+  const distinct = new Map([...errors.values()].map((error) => [error.message, error]));
+  return [...distinct.values()].sort((one, other) =>
+    padNumbers(one.message) < padNumbers(other.message) ? -1 : 1,
   );
 }
 

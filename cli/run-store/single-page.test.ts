@@ -81,8 +81,20 @@ test("an overview's Save button gives the copy of a demonstration [slow]", async
   writeFileSync(locate("gate.yaml"), `${gate}\nanswer: It held.\ndemonstration: true`);
   await type("run gate.yaml all-well --seed 1 --jobs 1 --report x.html");
   const [, data] = /download="gate.yaml" href="[^,]+,(.+?)"/.exec(read("x.html"))!;
-  t.is(Buffer.from(data!, "base64").toString(), gate.replace(/expect.*/, "demonstration: true\n"));
+  t.is(
+    Buffer.from(data!, "base64").toString(),
+    gate.replace(/expect.*/, "demonstration: true\nseed: 1\n"),
+  );
 });
+
+for (const command of ["run gate.yaml", "compare gate.yaml --systems dynamo,cassandra"])
+  test(`the page of ${command} saves the file with the seed that ran [slow]`, async (t) => {
+    const { type, read, locate } = openCli(t);
+    writeFileSync(locate("gate.yaml"), `seed: 1\n${gate}`);
+    await type(`${command} --seed 5 --jobs 1 --report x.html`);
+    const [, data] = /download="gate.yaml" href="[^,]+,(.+?)"/.exec(read("x.html"))!;
+    t.is(Buffer.from(data!, "base64").toString(), `seed: 5\n${gate}`);
+  });
 
 test("the page names itself in its commands, and replays", async (t) => {
   const { type, read } = openCli(t);

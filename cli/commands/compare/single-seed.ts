@@ -15,6 +15,7 @@ import { renderComparison } from "../../../reports/comparison/page.ts";
 import { appendNote } from "../../../reports/layout/html-page.ts";
 import type { Field, ResultTable } from "../../../reports/summary/layout.ts";
 import { planComparison } from "../../../scenarios/comparison/compare.ts";
+import { withFileSeed } from "../../../scenarios/scenario-file/write-seed.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { type ExitCode, exitCode } from "../../process/exit-code.ts";
 import { readVersionFields } from "../../process/version.ts";
@@ -49,7 +50,7 @@ export async function compareOnce(io: Io, request: CompareRequest): Promise<Exit
     const shown = shortenComparePaths(io, request, [
       comparison,
       replay,
-      file && { inputs: { file } },
+      file && { inputs: withFileSeed({ file }, seed) },
       json,
     ] as const);
     storeComparison(io, reportPath, request, replay, json, renderComparison(...shown));

@@ -146,6 +146,9 @@ test("the five topics have charts, and open in the playground [needs chromium] [
   for (const each of axes) t.deepEqual(each, axes[0]!, "the charts of a row line up");
 
   for (const [index, section] of sections.entries()) {
+    const saved = section.getByRole("link", { name: "Save the scenario file" });
+    const file = atob((await saved.getAttribute("href"))!.split(",")[1]!);
+    t.regex(file, new RegExp(`^seed: ${runs[index].seed}$`, "m"));
     await section.getByRole("link", { name: "Change this scenario" }).click();
     t.is(await settle(page), "");
     t.is(await page.locator("#lab-result > h2").textContent(), runs[index].question);

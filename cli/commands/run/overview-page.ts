@@ -9,6 +9,7 @@ import { addControlValues } from "../../../reports/overview/controls.ts";
 import { type OverviewRun, renderOverview } from "../../../reports/overview/page.ts";
 import { getPlaygroundLink } from "../../../reports/site/layout.ts";
 import { copyScenarioFile } from "../../../scenarios/scenario-file/copy.ts";
+import { writeSeed } from "../../../scenarios/scenario-file/write-seed.ts";
 import { readCatalogText } from "../../catalog/catalog-files.ts";
 import { readBuiltIndex } from "../../catalog/listed-scenario.ts";
 import { isFile } from "../../catalog/user-scenario/path.ts";
@@ -50,7 +51,10 @@ export async function writeOverviewPage(
     report,
     source: simulator ? sources[index] : undefined,
     isFileOriginal: Boolean(result.changes?.length),
-    file: texts[index] && { ...texts[index], text: copyScenarioFile(texts[index].text) },
+    file: texts[index] && {
+      ...texts[index],
+      text: writeSeed(copyScenarioFile(texts[index].text), result.seed),
+    },
   }));
   const inputs = requests.flatMap(({ scenario, parameters }) =>
     listInputPaths(scenario, parameters),

@@ -11,6 +11,7 @@ import { listAnswerCases } from "../../../scenarios/engine/runner/evaluate/answe
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { copyScenarioFile } from "../../../scenarios/scenario-file/copy.ts";
 import { parseScenarioFile } from "../../../scenarios/scenario-file/scenario-file.ts";
+import { writeSeed } from "../../../scenarios/scenario-file/write-seed.ts";
 import { type RunParameters, replayCommand } from "../../run-store/replay-command.ts";
 import { writeSameRun } from "./same-run-file.ts";
 
@@ -76,5 +77,8 @@ async function createChangedFile(
   const parse = (text: string) => parseSource(source, text);
   const text = await writeSameRun(file.text, scenario, changes, parse, seed);
   if (text !== undefined) return { file: { name, text: copyScenarioFile(text) } };
-  return { file: { name, text: copyScenarioFile(file.text) }, isFileOriginal: true };
+  return {
+    file: { name, text: writeSeed(copyScenarioFile(file.text), seed) },
+    isFileOriginal: true,
+  };
 }

@@ -3,6 +3,7 @@ import { basename, join } from "node:path";
 import { shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
 import { renderReport } from "../../../reports/page.ts";
 import type { RunOutput } from "../../../scenarios/engine/run.ts";
+import { withFileSeed } from "../../../scenarios/scenario-file/write-seed.ts";
 import { runActivity } from "../../../sim/kernel/activity.ts";
 import { readVersionFields } from "../../process/version.ts";
 import { createReportOnlyArtifacts, createRunArtifacts } from "../../run-store/artifacts.ts";
@@ -78,7 +79,7 @@ function describeRun(io: Io, request: RunRequest, output: RunOutput) {
   const shared = shortenPaths(
     {
       result: recording.result,
-      inputs: { ...recording.inputs, tableLines },
+      inputs: { ...withFileSeed(recording.inputs, parameters.seed), tableLines },
       run: { ...run, inputs: files },
     },
     io.directory,

@@ -27,6 +27,7 @@ import { mergeIdenticalCases } from "../../../../scenarios/engine/overrides/merg
 import { formatReplayCommand, runWithObservers } from "../../../../scenarios/engine/run.ts";
 import { isNamed } from "../../../../scenarios/engine/runner/evaluate/answer.ts";
 import type { Assembled } from "../../../../scenarios/engine/runner/prepare/assemble.ts";
+import { withFileSeed } from "../../../../scenarios/scenario-file/write-seed.ts";
 import { runStudy } from "../../../../scenarios/study/study.ts";
 import { joinWithAnd } from "../../../../sim/faults/fault-formatting.ts";
 import { createRunFile } from "../../../run-store/run-record.ts";
@@ -69,7 +70,7 @@ export async function renderLabReport(state: LabState, catalog: Catalog): Promis
   });
   const runFile = JSON.stringify({ ...run, checksum: null });
   return renderReport(
-    { ...recording, inputs: { ...recording.inputs, runFile } },
+    { ...recording, inputs: { ...withFileSeed(recording.inputs, seed), runFile } },
     { reportOnly: true },
   );
 }

@@ -5,7 +5,7 @@ import type { LabLink, LabState } from "./lab-protocol.ts";
 
 /** The worker writes all of these into the file. */
 const scenarioKeys = ["file", "scenario", "seed", "set", "lease", "faults", "cuts", "start"];
-const knownKeys = [...scenarioKeys, "time", "tab", "options", "v"];
+const knownKeys = [...scenarioKeys, "time", "tab", "options", "table", "traffic", "v"];
 export const linkLimitText = `at most ${maxFragmentLength / 1_000},000 characters`;
 
 interface ParsedLink {

@@ -22,10 +22,16 @@ const download = getById<HTMLAnchorElement>("plan-download");
 const client = createWorkerClient<PlanTabRequest, PlanTabReply>("plan");
 /** Counts the plans that were started, so that a slow file read cannot overtake a later one. */
 let latestPlanId = 0;
+/** The file inputs, by the key under which the address has the names of their files. */
+const fileInputs = Object.entries({ table: tableFiles, traffic: trafficFiles });
+/** The names of the files that the address has, and that have not been dropped again. */
+const missingFiles = new Map<HTMLInputElement, string>();
+/** The table that was selected from the list of a dropped file. */
+let selectedTable: string | undefined;
 
 /** An earlier plan is removed at once, because it no longer describes the inputs. */
 function showState(
-  state: "empty" | "running" | "error" | "done",
+  state: "empty" | "missing" | "running" | "error" | "done",
   text = "",
   reply?: PlanTabReply,
 ): void {
@@ -80,15 +86,31 @@ function stop(text = ""): void {
   showState("empty", text);
 }
 
-/** Dropped files stay in the browser, so a link has neither them nor the name of their table. */
-const saveOptions = () => updateAddress({ options: options.value || undefined });
+const formatFileNames = (input: HTMLInputElement): string =>
+  missingFiles.get(input) ??
+  listFiles(input)
+    .map(({ name }) => name)
+    .join(", ");
+
+/** Dropped files stay in the browser, so a link has only their names. */
+function saveInputs(): void {
+  const names = fileInputs.map(([key, input]) => [key, formatFileNames(input) || undefined]);
+  updateAddress({ options: options.value || undefined, ...Object.fromEntries(names) });
+}
 
 async function runPlan(): Promise<void> {
   stop();
-  saveOptions();
+  saveInputs();
   const planId = latestPlanId;
   for (const button of selectAll("[data-removes]")) {
-    button.hidden = listFiles(getById(button.dataset.removes!)).length === 0;
+    button.hidden = formatFileNames(getById(button.dataset.removes!)) === "";
+  }
+  if (missingFiles.size > 0) {
+    const names = [...missingFiles.values()].join(" and ");
+    return showState(
+      "missing",
+      `This plan needs ${names}. A link or a reload does not keep files: drop each one again, or select Remove to plan without it.`,
+    );
   }
   const files = [tableFiles, trafficFiles].flatMap(listFiles);
   if (files.length === 0 && `${options.value}${tableName.value}`.trim() === "") {
@@ -113,16 +135,38 @@ async function runPlan(): Promise<void> {
   }
 }
 
-function runPlanWithOptions(text: string): void {
-  for (const input of [tableFiles, trafficFiles, tableName]) input.value = "";
-  options.value = text;
+function handleNewFiles(input: HTMLInputElement): void {
+  missingFiles.delete(input);
+  if (input === tableFiles && tableName.value === selectedTable) tableName.value = "";
   void runPlan();
 }
 
+/** Plans with the values of a link. It keeps the dropped files that the link names. */
+function openPlan(values: URLSearchParams): void {
+  missingFiles.clear();
+  for (const [key, input] of fileInputs) {
+    const names = values.get(key);
+    if (names === formatFileNames(input)) continue;
+    input.value = "";
+    if (input === tableFiles) tableName.value = "";
+    if (names) missingFiles.set(input, names);
+  }
+  options.value = values.get("options") ?? "";
+  void runPlan();
+}
+
+/** A link that adds nothing to the form, such as one to a scenario, leaves the plan as it is. */
 function followLink(): void {
-  const text = parseAddress().values.get("options");
-  if (text === null) saveOptions();
-  else if (text !== options.value || !panel.dataset.state) runPlanWithOptions(text);
+  const { values } = parseAddress();
+  const shown = [
+    ["options", options.value],
+    ...fileInputs.map(([key, input]) => [key, formatFileNames(input)] as const),
+  ] as const;
+  const isNew = shown.some(
+    ([key, value]) => values.has(key) && (values.get(key) !== value || !panel.dataset.state),
+  );
+  if (isNew) openPlan(values);
+  else saveInputs();
 }
 
 getById("plan-form").addEventListener("submit", (event) => {
@@ -131,23 +175,25 @@ getById("plan-form").addEventListener("submit", (event) => {
 });
 getById("plan-cancel").addEventListener("click", () => stop("The plan was canceled."));
 getById("plan-example").addEventListener("click", () =>
-  runPlanWithOptions(getById("plan-example").dataset.options!),
+  openPlan(new URLSearchParams({ options: getById("plan-example").dataset.options! })),
 );
 getById("plan-result").addEventListener("click", (event) => {
   const name = findEnclosing(event, "[data-table]")?.dataset.table;
   if (name === undefined) return;
+  selectedTable = name;
   tableName.value = name;
   tableName.focus();
   void runPlan();
 });
-options.addEventListener("input", saveOptions);
+options.addEventListener("input", saveInputs);
 onAddressChange(followLink);
 followLink();
-for (const input of [tableFiles, trafficFiles]) input.addEventListener("change", runPlan);
+for (const [, input] of fileInputs) input.addEventListener("change", () => handleNewFiles(input));
 for (const button of selectAll("[data-removes]")) {
   button.addEventListener("click", () => {
-    getById<HTMLInputElement>(button.dataset.removes!).value = "";
-    void runPlan();
+    const input = getById<HTMLInputElement>(button.dataset.removes!);
+    input.value = "";
+    handleNewFiles(input);
   });
 }
 
@@ -162,6 +208,6 @@ document.addEventListener("drop", (event) => {
   const input = (event.target as Element).closest(".plan-drop")?.querySelector("input");
   if (input) {
     input.files = files;
-    void runPlan();
+    handleNewFiles(input);
   } else getById("plan-error").textContent = "Error: drop the file on one of the two boxes";
 });

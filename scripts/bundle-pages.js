@@ -19,6 +19,7 @@ const scripts = [
   "sweep",
   "study",
   "playground",
+  "playground-editor",
   "plan-tab",
   "overview",
 ];

@@ -51,3 +51,26 @@ test.serial(
     t.deepEqual(errors, []);
   },
 );
+
+test.serial("the playground's editor completes, reports and undoes [needs firefox]", async (t) => {
+  const { url } = await writePage(t, "overview");
+  const file = "systems: [dynamo]\nworkload: {rate: 2/s}\n";
+  const link = new URL(`playground.html#${new URLSearchParams({ file })}`, url);
+  const { page, errors, readText } = await openInFirefox(t, link.href);
+  const readEditor = () => page.evaluate("document.getElementById('lab-editor').value");
+  await readText("#lab-fingerprint");
+  await page.click("#lab-edit");
+  await page.keyboard.type("durat");
+  t.is(await readText("[role=option] .cm-completionLabel"), "duration");
+  await page.click("#lab-editor [role=option]");
+  await page.keyboard.type("2");
+  t.regex(await readText("#lab-file-errors"), /^Line 3: invalid duration/);
+  await page.keyboard.press("Tab");
+  t.not(await page.evaluate("document.activeElement.id"), "lab-text");
+  await page.reload();
+  t.is(await readEditor(), `${file}duration: 2`);
+  await readText("#lab-fingerprint");
+  await page.click("#lab-undo");
+  t.not(await readEditor(), `${file}duration: 2`);
+  t.deepEqual(errors, []);
+});

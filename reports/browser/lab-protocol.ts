@@ -36,6 +36,13 @@ export type LabRequest = { readonly edits: readonly LabEdit[] } & (
   | { readonly state?: undefined; readonly link: LabLink }
 );
 
+/** An error in the editor's text. Lines and columns start at 1. */
+export interface FileError {
+  readonly line: number;
+  readonly column: number;
+  readonly reason: string;
+}
+
 export interface LabControl {
   readonly value: string;
   readonly options: readonly (readonly [value: string, label: string])[];

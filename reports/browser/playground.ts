@@ -5,6 +5,7 @@ import { findEnclosing, getById, saveFile, selectAll } from "./dom.ts";
 import { isInAddress, linkLimitText, readLabLink, writeLabLink } from "./lab-link.ts";
 import {
   defaultLabSeed,
+  type FileError,
   type LabEdit,
   type LabLink,
   type LabRequest,
@@ -23,8 +24,10 @@ import {
   showView,
   timeSlider,
 } from "./lab-view.ts";
+import { readData } from "./page-data.ts";
 import { enablePanels } from "./panels.ts";
 import { completePage } from "./playground-download.ts";
+import type { ScenarioEditor } from "./playground-editor.ts";
 import { clearSpread, toggleSpread } from "./playground-spread.ts";
 import { enableTabs } from "./playground-tabs.ts";
 import { createWorkerClient } from "./playground-worker-client.ts";
@@ -33,12 +36,14 @@ import { replaceView } from "./view-state.ts";
 import { mountViewer } from "./viewer.ts";
 
 const panel = getById("panel-lab");
-const editor = getById<HTMLTextAreaElement>("lab-text");
+const editor = getById<ScenarioEditor>("lab-editor");
 const seedInput = getById<HTMLInputElement>("lab-seed");
 const fileInput = getById<HTMLInputElement>("lab-file");
 const getSelect = (name: string) => getById<HTMLSelectElement>(`lab-${name}`);
 const simulator = createWorkerClient<LabRequest, LabView>("lab");
 const fileReader = createWorkerClient<File, string>("read-scenario");
+const fileChecker = createWorkerClient<string, readonly FileError[]>("check");
+const fileWriter = createWorkerClient<string, string>("save");
 const reportWriter = createWorkerClient<LabState, string>("report");
 const starter = { file: editor.defaultValue };
 
@@ -46,8 +51,8 @@ const starter = { file: editor.defaultValue };
 let view: LabView | undefined;
 /** The request that is running. A newer request repeats its edits. */
 let pendingRequest: LabRequest | undefined;
-/** The text that a built-in scenario last replaced, which "Your own" restores. */
-let ownText = starter.file;
+/** The editor's text at the start of the latest run, and the worker's reply. */
+let latestRun: { readonly text: string; readonly reply: Promise<unknown> } | undefined;
 let isKeyHeld = false;
 
 /** The state is the editor's text, whether or not it has run. */
@@ -60,7 +65,7 @@ const saveState = (isEdit: boolean) => writeLabLink(getState(), timeSlider.value
 const saveTypedText = () => saveState(view !== undefined && isInAddress(view.state));
 
 function showText(text: string): void {
-  editor.value = text;
+  editor.replace(text);
   showEditor(true);
 }
 
@@ -74,7 +79,6 @@ function showStatus(state: "running" | "done" | "failed", error = ""): void {
   getById("lab-file-note").textContent = isChanged ? error || "These edits have not run yet." : "";
   if (state === "running") return;
   pendingRequest = undefined;
-  editor.readOnly = false;
   if (view === undefined) return;
   showControls(view);
   getSelect("scenario").value = (hasRun() && view.builtIn) || "";
@@ -96,11 +100,10 @@ async function run(request: LabRequest, options: RunOptions = {}): Promise<void>
   const { time, isLink, earlierError } = options;
   fileReader.cancel();
   pendingRequest = request;
-  // The reply will replace the text, so typing now would be lost.
-  editor.readOnly = request.edits.length > 0 || request.link?.scenario !== undefined;
-  const sentText = editor.value;
+  const current = { text: editor.value, reply: simulator.run(request) };
+  latestRun = current;
   showStatus("running");
-  const reply = await simulator.run(request);
+  const reply = await current.reply;
   if (reply === undefined) return;
   if (reply.error !== undefined) {
     if (earlierError) return showStatus("failed", reply.error);
@@ -108,6 +111,8 @@ async function run(request: LabRequest, options: RunOptions = {}): Promise<void>
     const isLinkError = isLink && request.link?.file === undefined;
     return fail((isLinkError ? linkErrorPrefix : "") + reply.error);
   }
+  const opensScenario = request.link?.scenario !== undefined;
+  if (opensScenario) keepOwnText();
   view = reply.value;
   clearSpread();
   showView(view, time);
@@ -117,13 +122,18 @@ async function run(request: LabRequest, options: RunOptions = {}): Promise<void>
       "failed",
       `${earlierError} The result below is that of the starter scenario.`,
     );
-  if (editor.value === sentText) {
-    const { file = sentText } = view.state;
-    if (file !== sentText) editor.value = file;
-    showEditor(view.state.file !== undefined);
-  }
+  const { file } = view.state;
+  if (file === undefined) showEditor(false);
+  else if (opensScenario) showText(file);
+  else editor.applyEdit(current.text, file);
   saveState(!isLink);
   showStatus("done");
+}
+
+/** Keeps the text that a built-in scenario is about to replace, for "Your own". */
+function keepOwnText(): void {
+  if (view === undefined) editor.ownText ??= editor.value;
+  else if (!editor.hidden && !(hasRun() && view.builtIn)) editor.ownText = editor.value;
 }
 
 function fail(message: string): void {
@@ -152,7 +162,6 @@ function update(...newEdits: readonly LabEdit[]): void {
 
 function openLink(link: LabLink, options?: RunOptions): void {
   if (link.scenario === undefined) showText(link.file ?? starter.file);
-  else if (!editor.hidden && !(hasRun() && view?.builtIn)) ownText = editor.value;
   seedInput.value = link.seed ?? String(defaultLabSeed);
   const file = link.scenario === undefined ? editor.value : undefined;
   void run({ link: { ...link, file }, edits: [] }, options);
@@ -175,7 +184,6 @@ async function openFile(files: FileList): Promise<void> {
     return fail(`${file.name} is too large for a scenario: expected at most 256 KB of text`);
   simulator.cancel();
   pendingRequest = undefined;
-  editor.readOnly = false;
   showStatus("running");
   const reply = await fileReader.run(file);
   if (reply === undefined) return;
@@ -183,15 +191,34 @@ async function openFile(files: FileList): Promise<void> {
   runText(reply.value);
 }
 
-/** Replaces the editor's text. The Back button restores the old one, even if the new one fails. */
+/** Replaces the editor's text. Undo and the Back button restore the old one, even if the new one fails. */
 function runText(text: string): void {
   showText(text);
   saveState(true);
   void run({ state: getState(), edits: [] });
 }
 
+/** Also applies the edits that are still running, unless they are those of another scenario. */
 function runEditor(): void {
-  if (!editor.readOnly) void run({ state: getState(), edits: [] });
+  if (pendingRequest?.link?.scenario === undefined) update();
+  else void run({ state: getState(), edits: [] });
+}
+
+function stepHistory(direction: "undo" | "redo"): void {
+  // An edit that is still running is the last step, although the text does not have it yet.
+  const isPending = pendingRequest?.edits.length || pendingRequest?.link?.scenario;
+  if ((direction === "undo" && isPending) || editor.step(direction))
+    void run({ state: getState(), edits: [] });
+}
+
+/** A text that runs has no errors, which saves starting a second worker. */
+async function findErrors(text: string): Promise<readonly FileError[]> {
+  if (text === latestRun?.text) await latestRun.reply;
+  if (text === view?.state.file || text === starter.file || text !== editor.value) return [];
+  const reply = await fileChecker.run(text);
+  return reply?.error === undefined
+    ? (reply?.value ?? [])
+    : [{ line: 1, column: 1, reason: reply.error }];
 }
 
 function selectTime(): void {
@@ -251,7 +278,7 @@ onClick("presets", (event) => {
 });
 getSelect("scenario").addEventListener("change", () => {
   const scenario = getSelect("scenario").value;
-  if (scenario === "") runText(ownText);
+  if (scenario === "") runText(editor.ownText ?? starter.file);
   else openLink({ scenario });
 });
 seedInput.addEventListener("change", () => update({ kind: "seed", value: seedInput.value }));
@@ -265,28 +292,37 @@ onClick("cancel", () => {
   fail("The run was canceled");
 });
 
-editor.addEventListener("input", () => {
-  getById("lab-file-note").textContent = "These edits have not run yet.";
-  getById("lab-share").textContent = "Copy link";
-  // Browsers limit how often the address may change.
-  if (!isKeyHeld) saveTypedText();
+editor.start({
+  readSchema: () => readData("schema"),
+  findErrors,
+  onRun: runEditor,
+  onType() {
+    getById("lab-file-note").textContent = hasRun() ? "" : "These edits have not run yet.";
+    getById("lab-share").textContent = "Copy link";
+    // Browsers limit how often the address may change.
+    if (!isKeyHeld) saveTypedText();
+  },
 });
-for (const type of ["keyup", "blur"])
+for (const type of ["keyup", "focusout"])
   editor.addEventListener(type, () => {
     if (isKeyHeld) saveTypedText();
     isKeyHeld = false;
   });
+editor.addEventListener("keydown", ({ repeat }) => (isKeyHeld = repeat), { capture: true });
 addEventListener("beforeprint", () => {
   getById("lab-printed-text").textContent = editor.value;
 });
-editor.addEventListener("keydown", ({ key, ctrlKey, metaKey, repeat }) => {
-  isKeyHeld = repeat;
-  if (key === "Enter" && (ctrlKey || metaKey)) runEditor();
-});
 onClick("edit", () => editor.focus());
 onClick("run", runEditor);
-onClick("discard", () => runText(view?.state.file ?? starter.file));
-onClick("download", () => saveFile("lab.yaml", new Blob([editor.value])));
+onClick("suggest", () => editor.suggest());
+for (const button of selectAll("[data-step]"))
+  button.addEventListener("click", () => stepHistory(button.dataset.step as "undo" | "redo"));
+onClick("download", async () => {
+  const text = editor.value;
+  const reply = await fileWriter.run(text);
+  if (reply === undefined) return;
+  saveFile("lab.yaml", new Blob([reply.error === undefined ? reply.value : text]));
+});
 onClick("report", async () => {
   if (view === undefined) return;
   getById("lab-report").textContent = "Writing report…";

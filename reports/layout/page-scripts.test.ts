@@ -12,6 +12,7 @@ const maxLengths: Readonly<Record<keyof typeof scripts, number>> = {
   sweepScript: 6_000,
   studyScript: 330_000,
   playgroundScript: 100_000,
+  playgroundEditorScript: 440_000,
   planTabScript: 6_000,
   overviewScript: 6_000,
 };
@@ -29,8 +30,8 @@ for (const [key, { text, digest }] of Object.entries(scripts)) {
     t.notRegex(text, /<\/?script|<!--/i);
   });
 
-  // Observable Plot has time scales and XML namespaces, so it gets the test below.
-  if (name === "study") continue;
+  // Observable Plot and CodeMirror have clocks and XML namespaces, so they get the tests below.
+  if (name === "study" || name === "playgroundEditor") continue;
 
   test(`the ${name} script uses no network, storage or clock`, (t) => {
     t.notRegex(
@@ -49,4 +50,15 @@ test("the study script has its libraries' licenses, and uses no network or stora
   t.regex(text, /@observablehq\/plot\nCopyright/);
   t.regex(text, /d3-scale\nCopyright/);
   t.notRegex(text, /fetch|XMLHttp|import\(|WebSocket|Storage|cookie|eval\(/);
+});
+
+test("only the editor's script has CodeMirror, and it uses no network or lasting storage", (t) => {
+  const withEditor = Object.entries(scripts).filter(([, { text }]) => text.includes("cm-content"));
+  t.deepEqual(
+    withEditor.map(([name]) => name),
+    ["playgroundEditorScript"],
+  );
+  const { text } = scripts.playgroundEditorScript;
+  t.regex(text, /@codemirror\/view\nMIT License/);
+  t.notRegex(text, /fetch|XMLHttp|import\(|WebSocket|localStorage|indexedDB|cookie|\beval\(/);
 });

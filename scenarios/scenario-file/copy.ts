@@ -226,7 +226,11 @@ function updateNode(document: Document, node: unknown, before: unknown, after: u
     const old = toList(before);
     node.items = node.items.map((item, at) => updateNode(document, item, old[at], after[at]));
   } else if (isMap(node) && isObject(after)) updateMapping(document, node, asObject(before), after);
-  else return document.createNode(after, { flow: true, aliasDuplicateObjects: false });
+  else {
+    const created = document.createNode(after, { flow: true, aliasDuplicateObjects: false });
+    const comment = isScalar(node) && isScalar(created) ? node.comment : undefined;
+    return Object.assign(created, { comment });
+  }
   delete node.anchor;
   return node;
 }

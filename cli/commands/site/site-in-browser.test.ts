@@ -15,6 +15,7 @@ import {
 } from "../../../reports/browser.test-helper.ts";
 import { tourStops } from "../../../reports/site/tour-stops.ts";
 import { createPersistentTestCli } from "../../commands.test-helper.ts";
+import { readEditor } from "./playground/lab.test-helper.ts";
 import { findLinkProblems, readSitePages } from "./site-links.test-helper.ts";
 
 const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
@@ -256,6 +257,6 @@ test.serial(
     await page.locator(".site-open").click();
     const { out } = await type("run", "leader-election", "--seed", "1", "--json", "--no-report");
     await page.getByText(JSON.parse(out).fingerprint).first().waitFor({ state: "attached" });
-    t.regex(await page.locator("textarea").first().inputValue(), /crash: /);
+    t.regex(await readEditor(page), /crash: /);
   },
 );

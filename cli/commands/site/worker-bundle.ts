@@ -12,3 +12,7 @@ export const readWorkerBundle = () => readBuiltFile("playground.js", "utf8");
 
 /** Reads the compressed bundle of scripts/write-overview-worker.ts in Base64, if it exists. */
 export const readOverviewWorker = () => readBuiltFile("bundles/overview-worker.js.gz", "base64");
+
+/** Reads docs/scenario.schema.json, which is beside dist/ in the package. */
+export const readScenarioSchema = (): unknown =>
+  JSON.parse(readBuiltFile("../docs/scenario.schema.json", "utf8")!);

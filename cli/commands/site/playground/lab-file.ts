@@ -1,6 +1,10 @@
 /** Parses the lab's scenario file with the command line's reader, within the lab's limits. */
 
-import { labLimits } from "../../../../reports/browser/lab-protocol.ts";
+import {
+  defaultLabSeed,
+  type FileError,
+  labLimits,
+} from "../../../../reports/browser/lab-protocol.ts";
 import { findSettingName } from "../../../../scenarios/engine/overrides/setting-names.ts";
 import { isPath } from "../../../../scenarios/engine/overrides/variants.ts";
 import { probePlacements } from "../../../../scenarios/engine/placement.ts";
@@ -8,18 +12,21 @@ import type { Scenario } from "../../../../scenarios/engine/scenario.ts";
 import { InputError, isObject } from "../../../../scenarios/inputs/parsing.ts";
 import { listCaseSettings } from "../../../../scenarios/scenario-file/controls.ts";
 import { parseScenarioDocument } from "../../../../scenarios/scenario-file/document.ts";
-import { Entry } from "../../../../scenarios/scenario-file/entry.ts";
+import { Entry, EntryError } from "../../../../scenarios/scenario-file/entry.ts";
 import type { FileSetup } from "../../../../scenarios/scenario-file/file-setup.ts";
+import { PositionError } from "../../../../scenarios/scenario-file/position-error.ts";
 import {
   parseScenario,
   parseScenarioFile,
 } from "../../../../scenarios/scenario-file/scenario-file.ts";
 import { openSource } from "../../../../scenarios/scenario-file/scenario-reader.ts";
+import { writeSeed } from "../../../../scenarios/scenario-file/write-seed.ts";
 import { minutes } from "../../../../sim/kernel/time.ts";
 import { hasName } from "../../../../sim/parts/settings/setting.ts";
 import { formatDuration } from "../../../../sim/parts/text/duration-text.ts";
 import { didYouMean } from "../../../../sim/parts/text/nearest.ts";
 import { countText } from "../../../../sim/parts/text/number-text.ts";
+import { listAllErrors } from "../../../catalog/user-scenario/file-errors/all-errors.ts";
 
 type ControlValues = Readonly<Record<string, string>>;
 
@@ -42,6 +49,36 @@ export async function parseLabFile(text: string): Promise<LabFile> {
   const scenario = await parseScenario(text, { name: labFileName, onNote });
   probePlacements(scenario);
   return { text, scenario, setup: setup!, notes };
+}
+
+/** Lists the errors that the reader finds without running the file. */
+export async function listFileErrors(text: string): Promise<readonly FileError[]> {
+  const options = { name: labFileName };
+  try {
+    readLabSetups(text);
+    await parseScenario(text, options);
+    return [];
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    if (!(error instanceof PositionError)) return [{ line: 1, column: 1, reason: error.message }];
+    const errors =
+      error instanceof EntryError ? await listAllErrors(error, text, options) : [error];
+    return errors.map(({ position, reason }) => {
+      const [line = 1, column = 1] = position.split(":").slice(1).map(Number);
+      return { line, column, reason };
+    });
+  }
+}
+
+/** Without a seed, `run` would draw one. A file with a syntax error is returned as it is. */
+export function addLabSeed(text: string): string {
+  try {
+    const { data } = parseScenarioDocument(text, labFileName);
+    return isObject(data) && !("seed" in data) ? writeSeed(text, defaultLabSeed) : text;
+  } catch (error) {
+    if (error instanceof InputError) return text;
+    throw error;
+  }
 }
 
 /** Returns the file's scenario as `--set` changes it. */

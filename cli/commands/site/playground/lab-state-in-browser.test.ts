@@ -8,7 +8,7 @@ import {
   printToText,
 } from "../../../../reports/browser.test-helper.ts";
 import { coreScenarios } from "../../../../scenarios/catalog/core-scenarios.ts";
-import { linkTo, openLab, replayDownload, settle } from "./lab.test-helper.ts";
+import { linkTo, openLab, readEditor, replayDownload, settle } from "./lab.test-helper.ts";
 
 const smallFile = "systems: [dynamodb]\nworkload: {rate: 5/s}\nduration: 10s\n";
 
@@ -44,7 +44,7 @@ for (const topic of coreScenarios) {
         t.regex((await readRoles(page, 0.5))[node]!, /^down/, label);
         t.deepEqual(await page.locator("#lab-choices legend").allTextContents(), controls);
         t.true(await page.isVisible("#lab-edit"));
-        t.true((await page.inputValue("#lab-text")).includes(`crash: ${node}`));
+        t.true((await readEditor(page)).includes(`crash: ${node}`));
         t.is(await goBack(page), "");
       }
       assertQuiet();
@@ -70,16 +70,16 @@ test.serial("typed text survives a reload, a topic and Back [needs chromium]", a
   await settle(page);
   await page.reload();
   t.regex((await settle(page))!, /^lab\.yaml:4:1: .*did you mean settings/);
-  t.is(await page.inputValue("#lab-text"), typed);
+  t.is(await readEditor(page), typed);
   const chooseTopic = async () => {
     await page.getByRole("link", { name: "gsi-lag" }).click();
     t.is(await settle(page), "");
-    t.regex(await page.inputValue("#lab-text"), /^question: How far/);
+    t.regex(await readEditor(page), /^question: How far/);
     t.is(await page.inputValue("#lab-scenario"), "gsi-lag");
   };
   await chooseTopic();
   await goBack(page);
-  t.is(await page.inputValue("#lab-text"), typed);
+  t.is(await readEditor(page), typed);
   await goBack(page);
   t.is(await getFingerprint(), first, "all of the typing is one step");
 
@@ -87,13 +87,13 @@ test.serial("typed text survives a reload, a topic and Back [needs chromium]", a
   await chooseTopic();
   await page.selectOption("#lab-scenario", "");
   await settle(page);
-  t.is(await page.inputValue("#lab-text"), `${typed}# not run`);
+  t.is(await readEditor(page), `${typed}# not run`);
   const long = `${smallFile}# ${"too long for a link ".repeat(900)}`;
   await page.fill("#lab-text", long);
   await page.locator("#lab-text").blur();
   await page.reload();
   t.is(await getFingerprint(), first);
-  t.is(await page.inputValue("#lab-text"), long);
+  t.is(await readEditor(page), long);
   assertQuiet();
 });
 
@@ -103,7 +103,7 @@ test.serial("the lease and the seed are values of the file [needs chromium]", as
   const lease = page.locator("[data-name=lease][value='4s']");
   await lease.check();
   await settle(page);
-  const text = await page.inputValue("#lab-text");
+  const text = await readEditor(page);
   await page.fill("#lab-text", `${text.replace("60/s", "20/s")}seed: 42\n`);
   await page.click("#lab-run");
   t.is(await settle(page), "");
@@ -112,7 +112,7 @@ test.serial("the lease and the seed are values of the file [needs chromium]", as
   t.is(await page.textContent("#lab-replay"), "npx quorate run lab.yaml --seed 42");
   await page.click("#lab-next");
   const fingerprint = await getFingerprint();
-  t.regex(await page.inputValue("#lab-text"), /^seed: 43$/m);
+  t.regex(await readEditor(page), /^seed: 43$/m);
   t.is(await replayDownload(t, page), fingerprint);
   assertQuiet();
 });
@@ -136,9 +136,9 @@ test.serial("the address of either tab restores its view [needs chromium]", asyn
     const plan = [await each.inputValue("#plan-options"), await each.innerText("#plan-result")];
     await each.click("#tab-lab");
     t.is(await settle(each), "");
-    const fields = ["#lab-text", "#lab-time", "#lab-seed", "#lab-lease"];
+    const fields = ["#lab-time", "#lab-seed", "#lab-lease"];
     const values = await Promise.all(fields.map((field) => each.inputValue(field)));
-    return [plan, values, await each.innerText("#panel-lab")];
+    return [plan, values, await readEditor(each), await each.innerText("#panel-lab")];
   };
   await settle(page);
   await page.selectOption("#lab-lease", "1s");
@@ -156,7 +156,7 @@ test.serial("the address of either tab restores its view [needs chromium]", asyn
 test.serial("a printout has all of either tab [needs chromium] [needs pdftotext]", async (t) => {
   const { page, assertQuiet } = await openLab(t, "#scenario=leader-election");
   await settle(page);
-  const text = `${await page.inputValue("#lab-text")}# ${"a long comment ".repeat(20)}that has not run`;
+  const text = `${await readEditor(page)}# ${"a long comment ".repeat(20)}that has not run`;
   await page.fill("#lab-text", text);
   t.deepEqual(await listUnprinted(page), []);
   const compact = (each: string) => each.replaceAll(/\s/g, "");
@@ -194,6 +194,6 @@ test.serial("a scenario in code runs, but has nothing to edit [needs chromium]",
   await goBack(page);
   await goBack(page);
   t.true(await page.isVisible("#lab-text"));
-  t.is(await page.inputValue("#lab-text"), smallFile);
+  t.is(await readEditor(page), smallFile);
   assertQuiet();
 });

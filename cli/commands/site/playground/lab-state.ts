@@ -19,6 +19,7 @@ import { convertLabLink, listLinkChanges } from "../../../migrations/lab-links.t
 import { parseSeed } from "../../../options/seed.ts";
 import { writeSameRun } from "../../run/same-run-file.ts";
 import { type Catalog, findCatalogEntry, findOriginal } from "./lab-catalog.ts";
+import { restoreComments } from "./lab-comments.ts";
 import { editScenarioText, listCasesWithShownFaults } from "./lab-edits.ts";
 import { expandEdit } from "./lab-features.ts";
 import { type LabFile, parseChangedFile, parseLabFile } from "./lab-file.ts";
@@ -43,6 +44,8 @@ export async function loadState(request: LabRequest, catalog: Catalog): Promise<
     return loadReadOnly((await entry.load()).default, link, request.edits);
   let file = await openFile(entry ? copyScenarioFile(entry.text) : link.file!, link);
   for (const edit of request.edits) file = await applyEdit(file, edit);
+  // The placement probe makes parsing slow, and comments do not change the scenario.
+  if (link.file !== undefined) file = { ...file, text: restoreComments(link.file, file.text) };
   const original = await findOriginal(catalog, file);
   return {
     state: { file: file.text },

@@ -1,7 +1,7 @@
 import test from "ava";
 import { findAccessibilityViolations } from "../../../../reports/browser.test-helper.ts";
 import { coreScenarios } from "../../../../scenarios/catalog/core-scenarios.ts";
-import { linkTo, openLab, replayDownload, settle } from "./lab.test-helper.ts";
+import { linkTo, openLab, readEditor, replayDownload, settle } from "./lab.test-helper.ts";
 
 const smallFile = "systems: [dynamodb]\nworkload: {rate: 20/s, keys: 5}\nduration: 15s\n";
 
@@ -25,7 +25,7 @@ test.serial(
       const changed = await getFingerprint();
       await page.click("#lab-edit");
       await page.locator("#lab-text:focus").waitFor({ timeout: 300_000 });
-      t.regex(await page.inputValue("#lab-text"), /^controls:/m);
+      t.regex(await readEditor(page), /^controls:/m);
       t.deepEqual(
         [await getFingerprint(), await replayDownload(t, page)],
         [changed, changed],
@@ -65,7 +65,7 @@ test.serial(
     t.is(await page.evaluate("document.documentElement.scrollWidth"), viewport.width);
     await page.goBack();
     await page.locator("#lab-fingerprint", { hasText: first }).waitFor({ timeout: 300_000 });
-    t.is(await page.inputValue("#lab-text"), smallFile);
+    t.is(await readEditor(page), smallFile);
     await page.click("#tab-plan");
     await page.click("#plan-example");
     await page.locator("#plan-result .outcome").waitFor({ timeout: 300_000 });

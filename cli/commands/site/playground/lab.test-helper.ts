@@ -20,6 +20,10 @@ export function buildPage(): Promise<string> {
 
 export const linkTo = (file: string): string => `#${new URLSearchParams({ file })}`;
 
+/** The editor draws only the lines in view, so its element has the text. */
+export const readEditor = (page: Page): Promise<string> =>
+  page.evaluate('document.getElementById("lab-editor").value');
+
 /** Waits for the run. Returns its error, or an empty string. */
 export async function settle(page: Page): Promise<string | null> {
   await page
@@ -56,7 +60,7 @@ export async function openLab(
   };
 }
 
-/** Downloads the page's file and runs the page's command. Returns the fingerprint. */
+/** Downloads the page's file and runs it, on the seed that it has. Returns the fingerprint. */
 export async function replayDownload(t: ExecutionContext, page: Page): Promise<string> {
   const cli = createTestCli(t).with({ scenarios });
   const [download] = await Promise.all([
@@ -67,8 +71,9 @@ export async function replayDownload(t: ExecutionContext, page: Page): Promise<s
     join(cli.directory, download.suggestedFilename()),
     readFileSync(await download.path()),
   );
-  const words = (await page.textContent("#lab-replay"))!.split(" ").slice(2);
-  const { out, err } = await cli.type(...words, "--json", "--no-report");
+  const { out, err } = await cli.type("run", "lab.yaml", "--json", "--no-report");
   t.not(out, "", err);
-  return JSON.parse(out).fingerprint;
+  const { seed, fingerprint } = JSON.parse(out);
+  t.is(await page.textContent("#lab-replay"), `npx quorate run lab.yaml --seed ${seed}`);
+  return fingerprint;
 }

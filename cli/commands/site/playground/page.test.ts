@@ -11,7 +11,14 @@ import { runScenario } from "../../../../scenarios/engine/run.ts";
 import { networkPartition } from "../../../../sim/faults/cut.ts";
 import { ms } from "../../../../sim/kernel/time.ts";
 import { createTestCli } from "../../../commands.test-helper.ts";
-import { buildPage, linkTo, openLab, replayDownload, settle } from "./lab.test-helper.ts";
+import {
+  buildPage,
+  linkTo,
+  openLab,
+  readEditor,
+  replayDownload,
+  settle,
+} from "./lab.test-helper.ts";
 
 const smallFile = "systems: [dynamodb]\nworkload: {rate: 5/s}\nduration: 30s\n";
 
@@ -81,8 +88,8 @@ test.serial("a released link keeps its fingerprint [needs chromium]", async (t) 
   const html = await buildPage();
   const compress = (text: string) => gzip(new TextEncoder().encode(text)).length;
   // The lab starts as soon as the part before the Terraform parser has loaded.
-  t.true(compress(html.slice(0, html.indexOf("<!-- @cdktn/hcl2json"))) < 1_260_000);
-  t.true(compress(html) < 3_270_000);
+  t.true(compress(html.slice(0, html.indexOf("<!-- @cdktn/hcl2json"))) < 1_400_000);
+  t.true(compress(html) < 3_460_000);
   const partition = networkPartition({
     groups: [["b"], ["a", "c"]],
     from: ms(4_800),
@@ -119,14 +126,11 @@ test.serial(
     await page.fill("#lab-text", invalid);
     await page.getByRole("button", { name: "Crash storage-a" }).click();
     t.regex((await settle(page))!, /^lab\.yaml:4:1: .*did you mean settings/);
-    t.is(await page.inputValue("#lab-text"), invalid);
+    t.is(await readEditor(page), invalid);
     t.is(await page.textContent("#lab-fingerprint"), first);
     await page.fill("#lab-text", invalid.replace("setings", "settings"));
     await click(5, "Crash storage-a");
-    t.regex(
-      await page.inputValue("#lab-text"),
-      /# mine\nfaults:\n {2}- \{at: 5s, crash: storage-a-1\}/,
-    );
+    t.regex(await readEditor(page), /# mine\nfaults:\n {2}- \{at: 5s, crash: storage-a-1\}/);
 
     // The second click cancels the run of the first, and both faults remain.
     await page.evaluate(`for (const name of ["Pause storage-b-1", "Isolate storage-c-1", "Isolate storage-c-1"])
@@ -198,7 +202,7 @@ test.serial(
     const { page, follow, getFingerprint } = await openLab(t, link);
     const fingerprint = await getFingerprint();
     t.is(fingerprint, "868cf3efa2aeadba");
-    t.regex(await page.inputValue("#lab-text"), /placement: fixed.*timerPhases: fixed/s);
+    t.regex(await readEditor(page), /placement: fixed.*timerPhases: fixed/s);
     t.is(await replayDownload(t, page), fingerprint);
     await follow(`${link}&v=3`);
     t.not(await getFingerprint(), fingerprint);
@@ -260,7 +264,7 @@ settings: {bug: read-without-lease}
       await page.evaluate("new Promise((done) => { onpopstate = () => done(); history.back(); })");
       t.is(await getFingerprint(), expected);
     }
-    t.is(await page.inputValue("#lab-text"), file);
+    t.is(await readEditor(page), file);
 
     await follow("#scenario=leader-crash&seed=7&lease=1s&cuts=b%404.8");
     await replayReport();
@@ -277,7 +281,7 @@ settings: {bug: read-without-lease}
   },
 );
 
-const hostile = "</textarea></script><img id=injected src=x onerror=alert(1)>";
+const hostile = "</scenario-editor></script><img id=injected src=x onerror=alert(1)>";
 
 test.serial("text from a link stays text [needs chromium]", async (t) => {
   const { page, follow, assertQuiet } = await openLab(
@@ -338,7 +342,7 @@ test.serial("opened and dropped files read as on the command line [needs chromiu
     const file = smallFile.replace("dynamodb", `{system: dynamo, label: "${label}"}`);
     const buffer = Buffer.from(`\ufeff${file.replaceAll("\n", "\r\n")}`, encoding);
     t.is(await open("mine.yaml", buffer), "");
-    t.is(await page.inputValue("#lab-text"), file);
+    t.is(await readEditor(page), file);
     t.true((await page.textContent("#lab-result"))!.includes(label));
     writeFileSync(join(cli.directory, "mine.yaml"), buffer);
     const { out } = await cli.type("run", "mine.yaml", "--seed", "7", "--json", "--no-report");
@@ -361,7 +365,7 @@ test.serial("opened and dropped files read as on the command line [needs chromiu
     document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true }));
   }`);
   t.is(await settle(page), "");
-  t.is(await page.inputValue("#lab-text"), smallFile);
+  t.is(await readEditor(page), smallFile);
   t.is(await page.locator("#injected").count(), 0);
   assertQuiet();
 });

@@ -4,6 +4,7 @@ import { overviewNavigation } from "../../../../reports/layout/page-header.ts";
 import {
   planTabScript,
   playerScript,
+  playgroundEditorScript,
   playgroundScript,
   reportScript,
   studyScript,
@@ -11,8 +12,10 @@ import {
 import { renderSiteNavigation } from "../../../../reports/site/navigation.ts";
 import { playgroundStyle } from "../../../../reports/style/sheets.generated.ts";
 import { type Markup, markup, trusted } from "../../../../reports/text/escape.ts";
+import { renderData } from "../../../../reports/viewer/page-data.ts";
 import type { ListedScenario } from "../../../catalog/listed-scenario.ts";
 import { renderPlanTab, renderTerraformParser } from "../plan-tab/plan-tab.ts";
+import { readScenarioSchema } from "../worker-bundle.ts";
 import { renderLabTab } from "./lab-tab.ts";
 
 /**
@@ -34,7 +37,12 @@ export function playgroundPage(
     { name: "lab", title: "Lab", content: renderLabTab(scenarios) },
     ...(hasPlan ? [{ name: "plan", title: "Capacity plan", content: renderPlanTab() }] : []),
   ];
-  const scripts = [playerScript, playgroundScript, ...(hasPlan ? [planTabScript] : [])];
+  const scripts = [
+    playerScript,
+    playgroundEditorScript,
+    playgroundScript,
+    ...(hasPlan ? [planTabScript] : []),
+  ];
   // Only these sequences matter inside a script element, and they occur only in literals.
   const workerText = worker.replaceAll(/<(?=\/script|!--)/gi, "\\x3C");
   return renderPlainPage(
@@ -42,6 +50,7 @@ export function playgroundPage(
     markup`<style>${trusted(playgroundStyle)}</style>${patternSheet}${renderTabs("Playground", tabs)}
 <script type="text/plain" id="simulator">${trusted(workerText)}</script>
 ${scripts.map(({ text }) => markup`<script>${trusted(text)}</script>`)}${hasPlan && renderTerraformParser()}
+${renderData("schema", readScenarioSchema())}
 <script type="text/plain" id="report-script">${trusted(reportScript.text)}</script>
 <script type="text/plain" id="study-script">${trusted(studyScript.text)}</script>`,
     `${[...scripts, studyScript].map(({ digest }) => `'${digest}'`).join(" ")} 'wasm-unsafe-eval' blob:; worker-src blob:`,

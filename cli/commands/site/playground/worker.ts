@@ -3,6 +3,7 @@
 import type { LabRequest, LabState } from "../../../../reports/browser/lab-protocol.ts";
 import type { PlanTabRequest } from "../../../../reports/browser/plan-tab-request.ts";
 import type { Catalog } from "./lab-catalog.ts";
+import { addLabSeed, listFileErrors } from "./lab-file.ts";
 import { renderLabReport, runLabRequest, runLabSeeds } from "./lab-request.ts";
 import { type Port, serveRequests } from "./serve-requests.ts";
 
@@ -13,6 +14,8 @@ export function serve(
 ): void {
   serveRequests(port, {
     lab: (request: LabRequest) => runLabRequest(request, catalog),
+    check: listFileErrors,
+    save: addLabSeed,
     report: (state: LabState) => renderLabReport(state, catalog),
     spread: (state: LabState) => runLabSeeds(state, catalog),
     async plan(request: PlanTabRequest) {

@@ -13,8 +13,10 @@ export async function completePage(page: string): Promise<Blob> {
   const script = document.createElement("script");
   const placeholder = script.outerHTML;
   script.textContent = getById("report-script").textContent;
+  // The editor inserts its own style sheet before the page's.
+  const style = document.querySelector("head > style:last-of-type")!;
   const complete = page
-    .replace("<style></style>", () => document.querySelector("style")!.outerHTML)
+    .replace("<style></style>", () => style.outerHTML)
     .replace(placeholder, () => script.outerHTML);
   return new Blob([complete], { type: "text/html" });
 }

@@ -73,7 +73,7 @@ test("a run has the parsed table and log, and nothing else of their files [slow]
   const downloads = [...page.matchAll(/href="data:application\/octet-stream;base64,([^"]*)/g)];
   t.deepEqual(
     downloads.map(([, data]) => Buffer.from(data!, "base64").toString()),
-    [author.read("s.yaml"), author.read("one/config.json")],
+    [`${author.read("s.yaml")}seed: 3\n`, author.read("one/config.json")],
   );
   const { code, out } = await recipient.type("replay report.html");
   t.is(code, 0);

@@ -79,7 +79,7 @@ test("the page has no absolute path, even inside a link [slow]", async (t) => {
   writeFileSync(path("a.yaml"), `# From ${path("b.yaml")}\n${healthy}`);
   await run(path("a.yaml"), path("b.yaml"));
   const files = listMatches(read(), /base64,([^"]*)/g).map((text) => atob(text!));
-  t.deepEqual(files, [`# From b.yaml\n${healthy}`, healthy]);
+  t.deepEqual(files, [`# From b.yaml\n${healthy}seed: 7\n`, `${healthy}seed: 7\n`]);
   for (const spelling of [path(""), encodeURIComponent(path(""))])
     t.false(read().includes(spelling));
 });

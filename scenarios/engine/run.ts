@@ -261,7 +261,14 @@ export function planRun(
       const measured = skipsMetrics ? [] : runs.map(({ recording }) => recording.result);
       const details = measured.map((result, at) => ({
         source: input.workload ? undefined : cases[at]!.chosen,
-        capacity: evaluateCapacity(scenario, cases[at]!, result, options, probeLimit),
+        capacity: evaluateCapacity(
+          scenario,
+          cases[at]!,
+          result,
+          options,
+          (selected) => testCauses(cases[at]!, result, selected, options),
+          probeLimit,
+        ),
       }));
       const answers = details.map(({ capacity }) => capacity);
       const result = buildResult(scenario, input, hashResolved(runs), runs);

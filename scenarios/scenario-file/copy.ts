@@ -75,7 +75,7 @@ function formatEdited(
 }
 
 /** The catalog writes `{ a: 1 }` but `[a]`, and the library pads both or neither. */
-function removeListPadding(yaml: string): string {
+export function removeListPadding(yaml: string): string {
   const markers: readonly string[] = [CST.DOCUMENT, CST.SCALAR];
   const tokens = [...new Lexer().lex(yaml)].filter((token) => !markers.includes(token));
   const isPadding = (at: number) => tokens[at - 1] === "[" || tokens[at + 1] === "]";

@@ -56,7 +56,7 @@ function readListedValues({ file }: Scenario, original: Scenario): Record<string
   );
 }
 
-const formatSorted = (text: string): string =>
+export const formatSorted = (text: string): string =>
   JSON.stringify(parseScenarioDocument(text, "").data, (_, value) =>
     isObject(value)
       ? Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1))

@@ -2,6 +2,7 @@
 
 import {
   defaultLabSeed,
+  type KeyEdit,
   type LabEdit,
   type LabLink,
   type LabRequest,
@@ -23,6 +24,7 @@ import { restoreComments } from "./lab-comments.ts";
 import { editScenarioText, listCasesWithShownFaults } from "./lab-edits.ts";
 import { expandEdit } from "./lab-features.ts";
 import { type LabFile, parseChangedFile, parseLabFile } from "./lab-file.ts";
+import { keepLayout } from "./lab-layout.ts";
 
 export interface LoadedState {
   readonly state: LabState;
@@ -82,11 +84,17 @@ function loadReadOnly(scenario: Scenario, link: LabLink, edits: readonly LabEdit
 
 const getSeed = ({ scenario }: LabFile): number => scenario.file!.seed ?? defaultLabSeed;
 
+const parseEdited = (before: string, edited: string): Promise<LabFile> =>
+  parseLabFile(keepLayout(before, edited));
+
+const editKeys = ({ text }: LabFile, edit: KeyEdit): Promise<LabFile> =>
+  parseEdited(text, editScenarioText(text, [edit]));
+
 /** Writes the link's parameters into the file. */
 async function openFile(text: string, link: LabLink): Promise<LabFile> {
   const given = Object.fromEntries(new URLSearchParams(link.set));
   const converted = await convertLabLink(text, link, given, parseChangedFile);
-  const file = await parseLabFile(await writeLinkedValues(converted.text, converted.values));
+  const file = await parseEdited(text, await writeLinkedValues(converted.text, converted.values));
   return link.seed === undefined ? file : setSeed(file, link.seed);
 }
 
@@ -101,17 +109,18 @@ async function writeLinkedValues(text: string, values: Readonly<Record<string, s
 async function setSeed(file: LabFile, value: string): Promise<LabFile> {
   const seed = parseSeed(value, "the seed");
   if (seed === getSeed(file)) return file;
-  return parseLabFile(editScenarioText(file.text, [{ kind: "keys", changes: [[["seed"], seed]] }]));
+  return editKeys(file, { kind: "keys", changes: [[["seed"], seed]] });
 }
 
 async function applyEdit(file: LabFile, edit: LabEdit): Promise<LabFile> {
   if (edit.kind === "seed") return setSeed(file, edit.value);
   try {
     if (edit.kind === "value")
-      return await parseLabFile(
+      return await parseEdited(
+        file.text,
         writeControlValues(file.text, file.scenario, { [edit.name]: edit.value }),
       );
-    const edited = await parseLabFile(editScenarioText(file.text, [expandEdit(edit, file)]));
+    const edited = await editKeys(file, expandEdit(edit, file));
     return edit.kind === "add" || "entry" in edit ? await keepStart(edited, file) : edited;
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
@@ -128,7 +137,7 @@ async function keepStart(edited: LabFile, before: LabFile): Promise<LabFile> {
   // A written placement turns off the probe, which also chooses the timer phases.
   const keys = shown.timerPhases === "fixed" ? shown : { placement: shown.placement };
   const changes = Object.entries(keys).map(([key, value]) => [["topology", key], value] as const);
-  return parseLabFile(editScenarioText(edited.text, [{ kind: "keys", changes }]));
+  return editKeys(edited, { kind: "keys", changes });
 }
 
 function getStart(scenario: Scenario) {

@@ -4,7 +4,7 @@
  */
 
 import { leadPictures } from "../../../properties/results/lead.ts";
-import { systemNames } from "../../systems/registry/databases.ts";
+import { findListedSystem, systemNames } from "../../systems/registry/databases.ts";
 import { failureRatesSchema } from "../failure-rates.ts";
 import { limits } from "../limits.ts";
 import { endingSchema, randomFaultsSchema } from "../run-options.ts";
@@ -31,11 +31,16 @@ export const settingsSchema = {
 const anyCase = (name: string): string =>
   name.replaceAll(/[a-z]/g, (letter) => `[${letter}${letter.toUpperCase()}]`);
 
+function listUsualLevels(name: string): readonly string[] {
+  const { allLevels = [], levels = [] } = findListedSystem(name)!;
+  return [...new Set([...allLevels, ...levels])].map((level) => `${name}:${level}`);
+}
+
 const systemName = {
   type: "string",
   description: "A system, with an optional consistency level, as in cassandra:LOCAL_QUORUM.",
   pattern: `^(${systemNames.map(anyCase).join("|")})(:.+)?$`,
-  examples: systemNames,
+  examples: [...systemNames, ...systemNames.flatMap(listUsualLevels)],
 } as const;
 
 export const levelsSchema = {

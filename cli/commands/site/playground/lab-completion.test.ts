@@ -29,6 +29,10 @@ for (const [text, labels, expected] of [
   ["workload: |", "rate", "workload: {rate: |}"],
   ["workload: {keys: 5, |}", "rate 40/s:2s,10/s", 'workload: {keys: 5, rate: "40/s:2s,10/s"|}'],
   ["systems: [dynamo, |]", "mongodb", "systems: [dynamo, mongodb|]"],
+  ["systems: cassandra:QU|", "cassandra:QUORUM", "systems: cassandra:QUORUM|"],
+  ["systems: [dynamo:|]", "dynamo:R1W1", "systems: [dynamo:R1W1|]"],
+  ["systems:\n  - mongodb:w:|", "mongodb:w:1+local", "systems:\n  - mongodb:w:1+local|"],
+  ["cases: [{system: postgres:|}]", "postgres:on", "cases: [{system: postgres:on|}]"],
   ["systems:\n  - |", "mongodb", "systems:\n  - mongodb|"],
   [
     "systems:\n  - system: a\n    |",
@@ -58,6 +62,11 @@ test("a mapping is offered only the keys that it lacks and may have", (t) => {
   t.false(listLabels("|\nseed: 1").includes("seed"));
   for (const text of ["# seed: |", 'question: "a: |"', "question: is it |", "constructor:\n  |"])
     t.deepEqual(listLabels(text), [], text);
+});
+
+test("each suggested system and level is valid [slow]", async (t) => {
+  for (const label of listLabels("systems: |").filter((each) => each.includes(":")))
+    t.deepEqual(await listFileErrors(`systems: [${label}]\nduration: 1s`), [], label);
 });
 
 test("a key is described by the schema of its place", (t) => {

@@ -146,7 +146,11 @@ test.serial(
 
     await page.emulateMedia({ media: "print" });
     await page.evaluate("dispatchEvent(new Event('beforeprint'))");
-    t.deepEqual(await listIds(page, ".panel:visible"), ["case-1-checks"], "only open panels print");
+    t.deepEqual(
+      await listIds(page, ".panel:visible"),
+      ["case-1-checks", "case-2-checks"],
+      "only open panels print",
+    );
     t.true(
       await page
         .locator(`${selectTimeline(1)} svg`)
@@ -170,6 +174,26 @@ test.serial(
     t.true(await plain.page.locator("#case-2-checks table").isVisible());
   },
 );
+
+test.serial("after Expand all, every case prints with its charts [needs chromium]", async (t) => {
+  const { result, ...recording } = record(minorityCut);
+  const text = renderReport({ ...recording, result: { ...result, lead: { cases: [0] } } });
+  const { page, errors } = await open(t, text);
+  await page.getByRole("button", { name: "Expand all" }).click();
+  t.is(await page.locator("#findings .findings").count(), result.cases.length);
+  await page.selectOption("#case-switcher", "case-2");
+  await page.selectOption("#case-switcher", "case-1");
+  await page.evaluate("dispatchEvent(new Event('beforeprint'))");
+  await page.emulateMedia({ media: "print" });
+  t.deepEqual(await listIds(page, ".panel:visible"), await listIds(page, ".panel"));
+  t.deepEqual(errors, []);
+
+  const unseen = (await open(t, text)).page;
+  await unseen.getByRole("button", { name: "Expand all" }).click();
+  await unseen.evaluate("dispatchEvent(new Event('beforeprint'))");
+  t.true((await unseen.locator("#case-2 .canvas").count()) > 0);
+  t.is(await unseen.locator("#case-2 .canvas:not(:has(svg))").count(), 0);
+});
 
 test.serial("a link opens the case and the panel of its target [needs chromium]", async (t) => {
   const text = renderReport(sampleDrift("holds"));

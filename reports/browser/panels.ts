@@ -10,9 +10,11 @@ const expandButton = document.querySelector<HTMLElement>("#expand-all");
 
 const listPanels = (root?: ParentNode) => selectAll<HTMLDetailsElement>(".panel", root);
 const listVisiblePanels = () => listPanels().filter((panel) => !panel.closest("[hidden]"));
-/** "Expand all" controls the panels of the selected case and of the whole run, and the lists in them. */
+/** "Expand all" controls the panels of every case, so that all of them print, and the lists in them. */
 const listExpandablePanels = () =>
-  selectAll<HTMLDetailsElement>("#details details").filter((each) => !each.closest("[hidden]"));
+  selectAll<HTMLDetailsElement>("#details details").filter(
+    (each) => !each.closest("[hidden]:not(.case)"),
+  );
 
 /** Opens a panel. The first time, this draws its content and dispatches `panelopen`. */
 function openPanel(panel: HTMLDetailsElement): void {
@@ -67,12 +69,10 @@ export function findOrDraw(id: string): HTMLElement | null {
 /** Opens the same panels in the new case, so that the reader can compare a chart between cases. */
 function switchCase(id: string): void {
   const getKind = (panel: Element): string => panel.id.replace(/^case-\d+-/, "");
-  const openKinds = listVisiblePanels()
-    .filter((panel) => panel.open)
-    .map(getKind);
+  const isOpen = new Map(listVisiblePanels().map((panel) => [getKind(panel), panel.open]));
   const section = document.getElementById(id)!;
   selectCase(section);
-  for (const panel of listPanels(section)) setOpen(panel, openKinds.includes(getKind(panel)));
+  for (const panel of listPanels(section)) setOpen(panel, isOpen.get(getKind(panel)) ?? panel.open);
   setView({
     case: Number(id.replace("case-", "")),
     op: undefined,

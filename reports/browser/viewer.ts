@@ -111,7 +111,9 @@ addEventListener("touchmove", () => showTooltip(""));
 function drawForPrinting(): void {
   isPrinting = true;
   for (const figure of figures) {
-    if (figure.canvas.clientWidth === 0) continue;
+    // Every case with an open panel prints, although the screen shows only one.
+    const isInPrintedCase = figure.canvas.closest(".case")?.querySelector(".panel[open]");
+    if (figure.canvas.clientWidth === 0 && !isInPrintedCase) continue;
     const parts = drawInParts(figure.chart, getDrawOptions(figure, printWidth), maxPrintHeight);
     figure.canvas.innerHTML = parts.map(({ markup }) => markup).join("");
     delete figure.layout;

@@ -252,8 +252,8 @@ function createPartRenderer(input: LeadInput) {
     );
 }
 
-function renderFindingList({ result, cases, leadCases }: LeadInput): Markup {
-  return markup`${leadCases.map(({ recording: { result: caseResult } }) => {
+function renderFindingList({ result, cases }: LeadInput): Markup {
+  return markup`${cases.map(({ recording: { result: caseResult } }) => {
     const rows = findEarlyStop(caseResult) ? [] : listFindingRows(caseResult);
     if (rows.length === 0) return undefined;
     return markup`<div class="findings">${cases.length > 1 && markup`<p><b>${getCaseLabel(result, caseResult)}</b></p>`}${renderFields(rows)}</div>`;

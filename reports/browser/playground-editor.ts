@@ -156,6 +156,20 @@ export class ScenarioEditor extends HTMLElement {
     this.view.dispatch({ scrollIntoView: true });
   }
 
+  /**
+   * Changes the page. If the user is working in the editor, the answer and the errors below it are
+   * on the screen afterward, as far as the cursor leaves room for them.
+   */
+  keepInView(change: () => void): void {
+    const isInUse =
+      document.activeElement?.matches("#lab-text, #lab-run") &&
+      this.getBoundingClientRect().top < innerHeight;
+    change();
+    if (!isInUse) return;
+    getById("lab-file-help").scrollIntoView({ block: "nearest" });
+    this.view.dispatch({ scrollIntoView: true });
+  }
+
   /** Tab does not indent, so that it can leave the editor. */
   private listExtensions(options: EditorOptions): Extension {
     const run = () => {
@@ -172,7 +186,7 @@ export class ScenarioEditor extends HTMLElement {
       lintGutter(),
       linter(async ({ state: { doc } }) => {
         const errors = await options.findErrors(doc.toString());
-        if (doc.eq(this.view.state.doc)) listErrors(errors);
+        if (doc.eq(this.view.state.doc)) this.keepInView(() => listErrors(errors));
         return errors.map((error) => toDiagnostic(doc, error));
       }),
       keymap.of([

@@ -2,9 +2,10 @@
 
 import type { RowFrame } from "../viewer/chart.ts";
 import { layOutChart } from "../viewer/draw-chart.ts";
-import { getById, selectAll } from "./dom.ts";
+import { findEnclosing, getById, selectAll } from "./dom.ts";
 import { mountInspector } from "./inspector.ts";
 import type { LabFault, LabView, NodeStatus } from "./lab-protocol.ts";
+import { showTooltip } from "./tooltip.ts";
 import { replaceView } from "./view-state.ts";
 import { mountViewer } from "./viewer.ts";
 
@@ -101,6 +102,10 @@ export function showLanes({ lanes }: LabView): void {
   laneFrame = frame;
   showCursor();
 }
+
+getById("lab-lanes").onpointermove = (event) =>
+  showTooltip(findEnclosing(event, "[data-tip]")?.dataset.tip ?? "", event.clientX, event.clientY);
+getById("lab-lanes").onpointerleave = () => showTooltip("");
 
 function showCursor(): void {
   const { x, width } = laneFrame!;

@@ -1,11 +1,14 @@
 /** Calls the simulator in a web worker, one request at a time. */
 
-type WorkerReply<Value> =
+export type WorkerReply<Value> =
   { readonly value: Value; readonly error?: undefined } | { readonly error: string };
 
-export interface WorkerClient<Request, Value> {
+export interface WorkerClient<Request, Value, Progress = never> {
   /** Cancels the previous request, whose promise then resolves to undefined. */
-  run(request: Request): Promise<WorkerReply<Value> | undefined>;
+  run(
+    request: Request,
+    onProgress?: (progress: Progress) => void,
+  ): Promise<WorkerReply<Value> | undefined>;
   /** Starts the worker before its first request. */
   start(): void;
   cancel(): void;
@@ -20,12 +23,13 @@ let scriptUrl: string | undefined;
  * @param kind the name of the worker's handler
  * @param script the worker's code, unless the page has it as text
  */
-export function createWorkerClient<Request, Value>(
+export function createWorkerClient<Request, Value, Progress = never>(
   kind: string,
   script?: Blob,
-): WorkerClient<Request, Value> {
+): WorkerClient<Request, Value, Progress> {
   let worker: Worker | undefined;
   let resolvePending: ((reply: WorkerReply<Value> | undefined) => void) | undefined;
+  let reportProgress: ((progress: Progress) => void) | undefined;
 
   function settle(reply: WorkerReply<Value> | undefined): void {
     resolvePending?.(reply);
@@ -44,7 +48,9 @@ export function createWorkerClient<Request, Value>(
     );
     const started = new Worker(scriptUrl);
     started.onmessage = ({ data }) => {
-      if (started === worker) settle(data);
+      if (started !== worker) return;
+      if ("progress" in data) reportProgress?.(data.progress);
+      else settle(data);
     };
     started.onerror = (event) => {
       event.preventDefault();
@@ -59,8 +65,9 @@ export function createWorkerClient<Request, Value>(
   return {
     cancel,
     start: () => void (worker ??= start()),
-    run(request) {
+    run(request, onProgress) {
       cancel();
+      reportProgress = onProgress;
       return new Promise((resolve) => {
         resolvePending = resolve;
         worker ??= start();

@@ -2,6 +2,7 @@
 
 import { onAddressChange } from "./address.ts";
 import { findEnclosing, getById, saveFile, selectAll } from "./dom.ts";
+import { onFilesChosen } from "./lab-file-input.ts";
 import { isInAddress, linkLimitText, readLabLink, writeLabLink } from "./lab-link.ts";
 import {
   defaultLabSeed,
@@ -30,17 +31,15 @@ import { completePage } from "./playground-download.ts";
 import type { ScenarioEditor } from "./playground-editor.ts";
 import { clearSpread, toggleSpread } from "./playground-spread.ts";
 import { enableTabs } from "./playground-tabs.ts";
-import { createWorkerClient } from "./playground-worker-client.ts";
-import { showTooltip } from "./tooltip.ts";
+import { createWorkerClient, type WorkerReply } from "./playground-worker-client.ts";
 import { replaceView } from "./view-state.ts";
 import { mountViewer } from "./viewer.ts";
 
 const panel = getById("panel-lab");
 const editor = getById<ScenarioEditor>("lab-editor");
 const seedInput = getById<HTMLInputElement>("lab-seed");
-const fileInput = getById<HTMLInputElement>("lab-file");
 const getSelect = (name: string) => getById<HTMLSelectElement>(`lab-${name}`);
-const simulator = createWorkerClient<LabRequest, LabView>("lab");
+const simulator = createWorkerClient<LabRequest, LabView, LabState>("lab");
 const fileReader = createWorkerClient<File, string>("read-scenario");
 const fileChecker = createWorkerClient<string, readonly FileError[]>("check");
 const fileWriter = createWorkerClient<string, string>("save");
@@ -49,20 +48,30 @@ const starter = { file: editor.defaultValue };
 
 /** The last successful result. */
 let view: LabView | undefined;
-/** The request that is running. A newer request repeats its edits. */
+/** The request that is running, with the edits that the file lacks. A newer request repeats them. */
 let pendingRequest: LabRequest | undefined;
-/** The editor's text at the start of the latest run, and the worker's reply. */
-let latestRun: { readonly text: string; readonly reply: Promise<unknown> } | undefined;
+/** The editor's text at the start of the latest run with its edits, and the worker's reply. */
+let latestRun: { text: string; readonly reply: Promise<unknown> } | undefined;
+/** The edits since the last result, as JSON. A double click must not add a fault twice. */
+const recentClicks = new Set<string>();
+const waitingActions: (() => void)[] = [];
 let isKeyHeld = false;
 
 /** The state is the editor's text, whether or not it has run. */
 const getState = (): LabState => (editor.hidden ? view!.state : { file: editor.value });
 const hasRun = (): boolean => getState().file === view?.state.file;
 
+const hasPendingEdits = (): boolean => Boolean(pendingRequest?.edits.length);
+
 const saveState = (isEdit: boolean) => writeLabLink(getState(), timeSlider.value, isEdit);
 
 /** The first typed character adds a history entry, and the others update it. */
 const saveTypedText = () => saveState(view !== undefined && isInAddress(view.state));
+
+function setPendingRequest(request: LabRequest | undefined): void {
+  pendingRequest = request;
+  if (!hasPendingEdits()) for (const action of waitingActions.splice(0)) action();
+}
 
 function showText(text: string): void {
   editor.replace(text);
@@ -78,7 +87,8 @@ function showStatus(state: "running" | "done" | "failed", error = ""): void {
   const isChanged = view !== undefined && state !== "running" && !hasRun();
   getById("lab-file-note").textContent = isChanged ? error || "These edits have not run yet." : "";
   if (state === "running") return;
-  pendingRequest = undefined;
+  setPendingRequest(undefined);
+  recentClicks.clear();
   if (view === undefined) return;
   showControls(view);
   getSelect("scenario").value = (hasRun() && view.builtIn) || "";
@@ -95,16 +105,30 @@ interface RunOptions {
   readonly earlierError?: string;
 }
 
-/** After an error the last good result stays. If there is none, the starter scenario runs. */
 async function run(request: LabRequest, options: RunOptions = {}): Promise<void> {
-  const { time, isLink, earlierError } = options;
   fileReader.cancel();
-  pendingRequest = request;
-  const current = { text: editor.value, reply: simulator.run(request) };
+  if (request.edits.length === 0) recentClicks.clear();
+  const current = { text: editor.value, reply: simulator.run(request, writeEdits) };
   latestRun = current;
   showStatus("running");
+  setPendingRequest(request);
   const reply = await current.reply;
-  if (reply === undefined) return;
+  if (reply !== undefined) editor.keepInView(() => showReply(request, reply, options));
+}
+
+/** Puts the edits into the editor and the address before their run starts. */
+function writeEdits(state: LabState): void {
+  // A built-in scenario replaces the editor's text only with its result.
+  if (state.file === undefined || pendingRequest!.link?.scenario !== undefined) return;
+  editor.applyEdit(latestRun!.text, state.file);
+  latestRun!.text = state.file;
+  saveState(true);
+  setPendingRequest({ state, edits: [] });
+}
+
+/** After an error the last good result stays. If there is none, the starter scenario runs. */
+function showReply(request: LabRequest, reply: WorkerReply<LabView>, options: RunOptions): void {
+  const { time, isLink, earlierError } = options;
   if (reply.error !== undefined) {
     if (earlierError) return showStatus("failed", reply.error);
     // The editor shows the link's file, and the error has a position in it.
@@ -125,7 +149,7 @@ async function run(request: LabRequest, options: RunOptions = {}): Promise<void>
   const { file } = view.state;
   if (file === undefined) showEditor(false);
   else if (opensScenario) showText(file);
-  else editor.applyEdit(current.text, file);
+  else editor.applyEdit(latestRun!.text, file);
   saveState(!isLink);
   showStatus("done");
 }
@@ -150,14 +174,10 @@ function update(...newEdits: readonly LabEdit[]): void {
   if (opensScenario && newEdits.some(({ kind }) => kind !== "seed")) return;
   const isPending = opensScenario || pendingRequest?.link?.file === editor.value;
   const source = isPending ? pendingRequest! : { state: getState() };
-  // A double click must not add the same fault twice, so fault edits are keyed by their content.
-  const edits = new Map(
-    [...(pendingRequest?.edits ?? []), ...newEdits].map((edit, index) => [
-      edit.kind === "add" || "entry" in edit ? JSON.stringify(edit) : index,
-      edit,
-    ]),
-  );
-  void run({ ...source, edits: [...edits.values()] });
+  const isClick = newEdits.some((edit) => edit.kind === "add" || "entry" in edit);
+  if (isClick && recentClicks.has(JSON.stringify(newEdits))) return;
+  recentClicks.add(JSON.stringify(newEdits));
+  void run({ ...source, edits: [...(pendingRequest?.edits ?? []), ...newEdits] });
 }
 
 function openLink(link: LabLink, options?: RunOptions): void {
@@ -183,7 +203,7 @@ async function openFile(files: FileList): Promise<void> {
   if (file.size > labLimits.fileBytes)
     return fail(`${file.name} is too large for a scenario: expected at most 256 KB of text`);
   simulator.cancel();
-  pendingRequest = undefined;
+  setPendingRequest(undefined);
   showStatus("running");
   const reply = await fileReader.run(file);
   if (reply === undefined) return;
@@ -205,8 +225,8 @@ function runEditor(): void {
 }
 
 function stepHistory(direction: "undo" | "redo"): void {
-  // An edit that is still running is the last step, although the text does not have it yet.
-  const isPending = pendingRequest?.edits.length || pendingRequest?.link?.scenario;
+  // A pending edit is the last step, although the text does not have it yet.
+  const isPending = hasPendingEdits() || pendingRequest?.link?.scenario;
   if ((direction === "undo" && isPending) || editor.step(direction))
     void run({ state: getState(), edits: [] });
 }
@@ -230,6 +250,13 @@ function selectTime(): void {
 const onClick = (name: string, listener: (event: MouseEvent) => void): void =>
   getById(`lab-${name}`).addEventListener("click", listener);
 
+/** Only the worker can edit the file, so a button that saves it may have to wait. */
+const onSave = (name: string, save: () => void): void =>
+  onClick(name, () => (hasPendingEdits() ? waitingActions.push(save) : save()));
+addEventListener("beforeunload", (event) => {
+  if (hasPendingEdits()) event.preventDefault();
+});
+
 onClick("cluster", (event) => {
   const action = findEnclosing(event, "[data-action]")?.dataset.action;
   if (action === undefined) return;
@@ -247,9 +274,6 @@ onClick("lanes", ({ clientX }) => {
   timeSlider.value = String(findLaneTime(clientX));
   selectTime();
 });
-getById("lab-lanes").onpointermove = (event) =>
-  showTooltip(findEnclosing(event, "[data-tip]")?.dataset.tip ?? "", event.clientX, event.clientY);
-getById("lab-lanes").onpointerleave = () => showTooltip("");
 addEventListener("resize", () => view && showLanes(view));
 timeSlider.addEventListener("input", () => view && showTime(view));
 timeSlider.addEventListener("change", selectTime);
@@ -317,22 +341,22 @@ onClick("run", runEditor);
 onClick("suggest", () => editor.suggest());
 for (const button of selectAll("[data-step]"))
   button.addEventListener("click", () => stepHistory(button.dataset.step as "undo" | "redo"));
-onClick("download", async () => {
+onSave("download", async () => {
   const text = editor.value;
   const reply = await fileWriter.run(text);
   if (reply === undefined) return;
   saveFile("lab.yaml", new Blob([reply.error === undefined ? reply.value : text]));
 });
-onClick("report", async () => {
+onSave("report", async () => {
   if (view === undefined) return;
   getById("lab-report").textContent = "Writing report…";
-  const reply = await reportWriter.run(view.state);
+  const reply = await reportWriter.run(pendingRequest?.state ?? view.state);
   if (reply === undefined) return;
   getById("lab-report").textContent = "Download report";
   if (reply.error === undefined) saveFile("report.html", await completePage(reply.value));
   else fail(`Cannot write the report: ${reply.error}`);
 });
-onClick("share", () => {
+onSave("share", () => {
   if (view === undefined) return;
   if (!saveTypedText())
     return fail(`A link may have ${linkLimitText}: download the file to share it`);
@@ -343,18 +367,7 @@ onClick("share", () => {
   if (!navigator.clipboard) return showFailure();
   navigator.clipboard.writeText(location.href).then(show("Copied"), showFailure);
 });
-onClick("open", () => fileInput.click());
-fileInput.addEventListener("change", () => {
-  void openFile(fileInput.files!);
-  fileInput.value = "";
-});
-for (const type of ["dragover", "drop"] as const) {
-  addEventListener(type, (event) => {
-    if (panel.hidden || !event.dataTransfer?.types.includes("Files")) return;
-    event.preventDefault();
-    if (type === "drop") void openFile(event.dataTransfer.files);
-  });
-}
+onFilesChosen(openFile);
 
 enablePanels();
 addEventListener("panelopen", () => mountViewer(document));

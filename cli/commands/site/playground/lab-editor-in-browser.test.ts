@@ -1,5 +1,6 @@
 /** The lab's editor helps to write a file, and no action of the playground loses input. */
 
+import { readFileSync } from "node:fs";
 import test from "ava";
 import type { Page } from "playwright-core";
 import {
@@ -73,6 +74,71 @@ test.serial(
     assertQuiet();
   },
 );
+
+test.serial("an edit is in the file and the address during its run [needs chromium]", async (t) => {
+  const { page, assertQuiet } = await openLab(t, linkTo(smallFile));
+  await settle(page);
+  // No run ends, because the page does not get its result.
+  await page.evaluate(`{
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = function (message) {
+      const { onmessage } = this;
+      this.onmessage = (event) => event.data.value?.fingerprint || onmessage(event);
+      postMessage.call(this, message);
+    };
+  }`);
+  const crash = page.getByRole("button", { name: "Crash storage-a" });
+  await crash.click();
+  await page.waitForURL(/crash/);
+  await crash.click();
+  const release = await holdReplies(page);
+  await page.selectOption("#lab-lease", "1s");
+  await page.click("#lab-download");
+  const mayLeave = () =>
+    page.evaluate('dispatchEvent(new Event("beforeunload", { cancelable: true }))');
+  t.false(await mayLeave());
+  const [download] = await Promise.all([page.waitForEvent("download"), release()]);
+  const text = await readEditor(page);
+  t.deepEqual(text.match(/crash:|leaderLease: 1s/g), ["crash:", "leaderLease: 1s"]);
+  t.is(readFileSync(await download.path(), "utf8"), `${text}seed: 7\n`);
+  t.is(await page.getAttribute("#panel-lab", "data-state"), "running");
+  t.true(await mayLeave());
+  await page.reload();
+  t.is(await settle(page), "");
+  t.is(await readEditor(page), text);
+  assertQuiet();
+});
+
+test.serial("the errors and the answer are visible from the editor [needs chromium]", async (t) => {
+  const viewport = { width: 1280, height: 800 };
+  const { page, assertQuiet } = await openLab(t, linkTo(smallFile), { viewport });
+  const assertOnScreen = async (selector: string) => {
+    for (const each of [selector, "#lab-editor"]) {
+      const { y, height } = (await page.locator(each).boundingBox())!;
+      t.true(y >= 0 && height > 10 && y + height <= viewport.height, each);
+    }
+  };
+  await settle(page);
+  await page.press("#lab-edit", "Enter");
+  await page.keyboard.press("Control+a");
+  await page.keyboard.insertText("duration: 8s\nfaults: [{at: 2s, crash: storage-a}]\nsystems: ");
+  await page.keyboard.type("cassandra:QU");
+  await page.locator("#lab-file-errors", { hasText: "QU" }).waitFor();
+  await assertOnScreen("#lab-file-errors");
+  await pickByKeyboard(page, "cassandra:QUORUM");
+  await page.keyboard.press("Control+Enter");
+  t.is(await settle(page), "");
+  await assertOnScreen("#lab-status");
+
+  // A result must not bring back a reader who has scrolled away.
+  const release = await holdReplies(page);
+  await page.keyboard.press("Control+Enter");
+  await page.evaluate("scrollTo(0, 0)");
+  await release();
+  await settle(page);
+  t.is(await page.evaluate("scrollY"), 0);
+  assertQuiet();
+});
 
 test.serial(
   "after a reload, the page still has a way back to the file [needs chromium]",

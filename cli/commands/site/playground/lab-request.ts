@@ -1,5 +1,6 @@
 /** Handles a playground request: applies its edits, runs the scenario and renders the result. */
 
+import { describeVerdict } from "../../../../properties/outcome/expectations.ts";
 import { describeOutcome, formatHeadline } from "../../../../properties/outcome/outcome.ts";
 import { formatRunSetup } from "../../../../properties/outcome/setup-line.ts";
 import { applyDisplayNames } from "../../../../properties/results/display-names.ts";
@@ -41,11 +42,10 @@ import { listFaults } from "./lab-faults.ts";
 import type { LabFile } from "./lab-file.ts";
 import { recordFleet } from "./lab-fleet.ts";
 import { namePartitions } from "./lab-partitions.ts";
-import { loadState } from "./lab-state.ts";
+import { type LoadedState, loadState } from "./lab-state.ts";
 import { buildLaneChart, renderEvents } from "./lab-timeline.ts";
 
-async function simulate(request: LabRequest, catalog: Catalog) {
-  const loaded = await loadState(request, catalog);
+function simulate(loaded: LoadedState) {
   const scenario = mergeIdenticalCases(loaded.scenario);
   const options = { seed: loaded.seed, mode: "fast", record: true, hashStates: false } as const;
   const observed: { assembled: Assembled; fleet: ReturnType<typeof recordFleet> }[] = [];
@@ -59,7 +59,7 @@ async function simulate(request: LabRequest, catalog: Catalog) {
 
 /** Runs the scenario again, and returns a report that `quorate replay` accepts. */
 export async function renderLabReport(state: LabState, catalog: Catalog): Promise<string> {
-  const output = await simulate({ state, edits: [] }, catalog);
+  const output = simulate(await loadState({ state, edits: [] }, catalog));
   const { scenario, recording, seed, file } = output;
   const run = createRunFile(output, {
     scenario: scenario.name,
@@ -75,8 +75,15 @@ export async function renderLabReport(state: LabState, catalog: Catalog): Promis
   );
 }
 
-export async function runLabRequest(request: LabRequest, catalog: Catalog): Promise<LabView> {
-  const output = await simulate(request, catalog);
+/** @param onEdited receives the state after the edits, before the run starts */
+export async function runLabRequest(
+  request: LabRequest,
+  catalog: Catalog,
+  onEdited?: (state: LabState) => void,
+): Promise<LabView> {
+  const loaded = await loadState(request, catalog);
+  if (request.edits.length > 0) onEdited?.(loaded.state);
+  const output = simulate(loaded);
   const { scenario, state, builtIn, warning, file, recording, seed, observed } = output;
   const { result } = recording;
   const caseIndex = file ? 0 : (selectLeadCases(result)[0] ?? 0);
@@ -101,6 +108,7 @@ export async function runLabRequest(request: LabRequest, catalog: Catalog): Prom
       .split(/( data-[\w-]+="[^"]*")/)
       .map((text, index) => (index % 2 === 0 ? applyDisplayNames(text, recording.cases) : text))
       .join("");
+  const verdict = result.verdict === "holds" ? "" : `${describeVerdict(result)}. `;
   const readOnlyNote =
     !file &&
     markup`<p class="note">You can run ${scenario.name} here, but not edit it, because it ${scenario.file ? "exceeds the lab's limits" : "is written in code"}. ${warning}</p>`;
@@ -117,7 +125,7 @@ export async function runLabRequest(request: LabRequest, catalog: Catalog): Prom
     faults,
     fingerprint: result.fingerprint,
     replay: result.replay,
-    headline: formatHeadline(describeOutcome(result)),
+    headline: verdict + formatHeadline(describeOutcome(result)),
     lanes: JSON.parse(applyDisplayNames(JSON.stringify(lanes), recording.cases)),
     html: {
       answer: toHtml(renderAnswer({ ...describeOutcome(result), verdict: result.verdict })),

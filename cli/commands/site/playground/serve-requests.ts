@@ -2,7 +2,7 @@
 
 export interface Port {
   onmessage: (event: { readonly data: { readonly kind: string; readonly request: never } }) => void;
-  postMessage(reply: { readonly value: unknown } | { readonly error: string }): void;
+  postMessage(reply: { value: unknown } | { error: string } | { progress: unknown }): void;
 }
 
 /**
@@ -10,11 +10,15 @@ export interface Port {
  */
 export function serveRequests(
   port: Port,
-  handlers: Readonly<Record<string, (request: never) => unknown>>,
+  handlers: Readonly<
+    Record<string, (request: never, report: (progress: unknown) => void) => unknown>
+  >,
 ): void {
   port.onmessage = async ({ data: { kind, request } }) => {
     try {
-      port.postMessage({ value: await handlers[kind]!(request) });
+      port.postMessage({
+        value: await handlers[kind]!(request, (progress) => port.postMessage({ progress })),
+      });
     } catch (error) {
       port.postMessage({ error: error instanceof Error ? error.message : String(error) });
     }

@@ -13,7 +13,7 @@ export function serve(
   loadHclParser: (base64: string) => Promise<void>,
 ): void {
   serveRequests(port, {
-    lab: (request: LabRequest) => runLabRequest(request, catalog),
+    lab: (request: LabRequest, report) => runLabRequest(request, catalog, report),
     check: listFileErrors,
     save: addLabSeed,
     report: (state: LabState) => renderLabReport(state, catalog),

@@ -28,6 +28,8 @@ const databaseTitles = Object.fromEntries(
   listedSystems.flatMap(({ titles }) => Object.entries(titles)),
 );
 
+const pictures = ["partition", "availability", "animation", "lag", "throttling"];
+
 export function listFileControls(file: LabFile, nodes: number): Controls {
   const { setup } = file;
   // A control sets one shared key, which a case, a tenant or another key could override.
@@ -49,8 +51,8 @@ export function listFileControls(file: LabFile, nodes: number): Controls {
     index: createIndexControl(setup, name),
     picture: createControl(
       file.scenario.lead?.picture ?? "",
-      ["", "partition", "availability", "animation", "lag", "throttling"],
-      ["automatic", "requests", "availability", "animation", "lag", "throttling"],
+      ["", ...pictures],
+      ["automatic", ...pictures],
     ),
     duration: createControl(formatDuration(file.scenario.duration), [
       "30s",

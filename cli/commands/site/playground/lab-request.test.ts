@@ -67,6 +67,21 @@ test("an edit converts JSON to YAML, and Dynamo's quorum sizes leave with Dynamo
   );
 });
 
+test("the picture has its name in the file, and a pause has its own color", async (t) => {
+  const faults = "picture: partition\nfaults: [{at: 1s, pause: leader, for: 4s}]";
+  const { controls, lanes } = await run({ file: smallFile("dynamodb") + faults });
+  t.deepEqual(controls.picture!.options[1], [controls.picture!.value, "partition"]);
+  const intervals = lanes.rows.flatMap((row) => (row.kind === "lane" ? row.intervals : []));
+  const getTone = (label: string) => intervals.find((each) => each.label === label)!.tone;
+  t.not(getTone("paused"), getTone("no leader"));
+});
+
+test("the short answer says that an expectation failed", async (t) => {
+  const expected = "faults: [{at: 1s, crash: leader}]\nexpect: {maxOutage: 100ms}";
+  const { headline } = await run({ file: smallFile("dynamodb-partition") + expected });
+  t.regex(headline, /^Unexpected failure\. Writes/);
+});
+
 test("the cluster has each node's role, and the list names the machine behind a role", async (t) => {
   const faults =
     "faults: [{at: 2s, crash: leader, for: 4s}, {at: 7s, pause: [storage-b, storage-c]}]";

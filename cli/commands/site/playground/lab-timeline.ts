@@ -23,6 +23,8 @@ const tones: Readonly<Record<string, string>> = {
   serving: "ok-soft",
   standby: "hair",
   down: "unknown",
+  paused: "pause",
+  recovering: "packet",
 };
 const faultsHeading = "Nodes and zones with faults";
 

@@ -82,8 +82,8 @@ function explainLoss(kind: LossKind, result: MeasuredWrites): string | undefined
   if (kind === "conditional-conflicts")
     return "each Region evaluates conditions on its own replica, and the last writer wins";
   // The loss may be a bug, which no documented behavior explains.
-  const isSuspect = ({ kind, aspect, expected }: PropertyResult): boolean =>
-    expected === "holds" && kind !== "figure" && aspect !== "availability";
+  const isSuspect = ({ kind, aspect, expected, notGuaranteed }: PropertyResult): boolean =>
+    expected === "holds" && !notGuaranteed && kind !== "figure" && aspect !== "availability";
   if (failures.some(isSuspect)) return undefined;
   switch (kind) {
     case "overwritten":

@@ -47,17 +47,18 @@ export function countLostUpdates(history: History): number {
     const counter = checkCounter(item, history);
     if (counter?.hasPuts) count += counter.lost;
   }
-  return Math.max(count, countLostTransactionUpdates(history.operations));
+  return Math.max(count, listLostTransactionUpdates(history.operations).length);
 }
 
 /**
  * A lower bound: if n committed transactions read the same version of an item and then replaced it
  * with a put, n - 1 of their updates are lost.
  */
-export function countLostTransactionUpdates(operations: readonly Operation[]): number {
-  const replaced = new Set<string>();
-  let count = 0;
-  for (const { kind, outcome, parts = [] } of operations) {
+export function listLostTransactionUpdates(operations: readonly Operation[]) {
+  const firstWriters = new Map<string, Operation>();
+  const lost: { key: string; first: Operation; second: Operation }[] = [];
+  for (const operation of operations) {
+    const { kind, outcome, parts = [] } = operation;
     if (kind !== "transaction" || outcome !== "ok") continue;
     const lastReads = new Map<string, number | undefined>();
     const written = new Set<string>();
@@ -71,11 +72,12 @@ export function countLostTransactionUpdates(operations: readonly Operation[]): n
       written.add(key);
       if (step !== "put" || lastReads.get(key) === undefined) continue;
       const id = `${lastReads.get(key)} ${key}`;
-      if (replaced.has(id)) count += 1;
-      replaced.add(id);
+      const first = firstWriters.get(id);
+      if (first) lost.push({ key, first, second: operation });
+      else firstWriters.set(id, operation);
     }
   }
-  return count;
+  return lost;
 }
 
 export const sumLost = (counters: readonly Counter[]): number =>

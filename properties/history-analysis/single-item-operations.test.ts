@@ -127,6 +127,21 @@ test("without positions, serializability is decided from values or reported as u
   t.regex(reason, /neither the responses nor the values determine the order/);
 });
 
+test("two transactions that replaced the same version are not serializable, even without positions", (t) => {
+  const transfer = (request: number) =>
+    operation(request, {
+      kind: "transaction",
+      parts: [seen("x", 5, 1), { ...put("x", 4), version: undefined }],
+    });
+  // The values alone do not show which of these writes a transfer read.
+  const writes = [0, 3].map((request) => operation(request, { parts: [put("x", 5, request + 1)] }));
+  t.like(transactionsSerializable.check({ operations: [...writes, transfer(1), transfer(2)] }), {
+    verdict: "broken",
+    reason: "lost-update: r1 and r2 read the same version of x, and both replaced it.",
+    operations: [1, 2],
+  });
+});
+
 test("a rejected retry leaves the outcome of an unanswered attempt open", (t) => {
   const attempt = { token: "t1", parts: [put("a", 1)] };
   const operations = [

@@ -1,8 +1,8 @@
 import { counted } from "../../../sim/parts/text/counted.ts";
 import { createUnknownFinding, defineHistoryCheck } from "../../contracts/property.ts";
 import {
-  countLostTransactionUpdates,
   countLostUpdates,
+  listLostTransactionUpdates,
   listReadCounters,
   sumLost,
 } from "../../history-analysis/lost-updates.ts";
@@ -19,7 +19,7 @@ export const noLostUpdates = defineHistoryCheck({
   label: "no lost updates",
   aspect: "consistency",
   violation: "updates lost",
-  statement: "A counter's final value includes every acknowledged increment.",
+  statement: "No acknowledged increment or read-modify-write is lost.",
   source: "claim U2; lost updates, Berenson et al. 1995, P4",
 
   check(history) {
@@ -27,7 +27,7 @@ export const noLostUpdates = defineHistoryCheck({
     const checked = counters.reduce((sum, each) => sum + each.checked, 0);
     const [lost, count] = [sumLost(counters), countLostUpdates(history)];
     if (count > lost) {
-      const isInTransactions = count === countLostTransactionUpdates(history.operations);
+      const isInTransactions = count === listLostTransactionUpdates(history.operations).length;
       const reason = `${isInTransactions ? "transactions" : "clients"} overwrote ${counted(count, "update")} that they had not read`;
       return { verdict: "broken", checked: checked + count, reason, count };
     }

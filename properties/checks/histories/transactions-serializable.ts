@@ -8,8 +8,13 @@ import {
   type PartOperation,
 } from "../../../sim/client/history.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
-import { createUnknownFinding, defineHistoryCheck } from "../../contracts/property.ts";
+import {
+  createUnknownFinding,
+  defineHistoryCheck,
+  type Finding,
+} from "../../contracts/property.ts";
 import { findMisplacedIncrement } from "../../history-analysis/increment-order.ts";
+import { listLostTransactionUpdates } from "../../history-analysis/lost-updates.ts";
 import { mergeTokenAttempts } from "../../history-analysis/single-item-operations.ts";
 import { checkKnownVersions } from "../transactions/known-versions.ts";
 import { checkRegisters } from "../transactions/registers.ts";
@@ -23,6 +28,7 @@ import {
 import { requireStrongObservation } from "./linearizable.ts";
 
 type RegisterTransaction = Transaction<RegisterOperation>;
+type Cited = Pick<Operation, "request" | "completed">;
 type ItemAccess = Pick<Operation, "kind" | "key" | "argument" | "result" | "version">;
 
 const commonNames: Readonly<Record<string, string>> = {
@@ -39,8 +45,8 @@ const commonNames: Readonly<Record<string, string>> = {
  *
  * A write's log position is its version. If the response lacks the position (there was no response,
  * or another coordinator finished), the write is identified by its value, provided that is unique.
- * If a system reports no positions at all, only values are used, and the verdict is unknown if a
- * value was written to an item twice.
+ * If a response has no positions at all, only values are used. If a value was then written to an
+ * item twice, the verdict is unknown, unless two transactions replaced the same version.
  *
  * Eventually consistent reads, queries and scans are ignored. So are reads that find no item under
  * a key that is deleted in the history, because they have no version.
@@ -60,7 +66,21 @@ export const transactionsSerializable = defineHistoryCheck({
     if (checked === 0) return createUnknownFinding("the history has no multi-item transactions");
     const { models, anomalies, hasPositions } = checkTransactions(history, transactions);
     const verdict = models.serializable;
+    const reportLostUpdate = (earlier: Cited, later: Cited, proof: string): Finding => ({
+      verdict: "broken",
+      checked,
+      reason: `lost-update: ${proof}.`,
+      anomaly: { name: "lost-update", commonName: "lost update" },
+      at: later.completed!,
+      operations: [earlier.request, later.request],
+    });
     if (!hasPositions && verdict === "unknown") {
+      const [lost] = listLostTransactionUpdates(history.operations);
+      if (lost) {
+        const { key, first, second } = lost;
+        const proof = `r${first.request} and r${second.request} read the same version of ${key}, and both replaced it`;
+        return reportLostUpdate(first, second, proof);
+      }
       const reason =
         "neither the responses nor the values determine the order of each item's writes";
       return { verdict, checked, reason };
@@ -68,14 +88,8 @@ export const transactionsSerializable = defineHistoryCheck({
     const misplaced = hasPositions && verdict !== "broken" && findMisplacedIncrement(history);
     if (misplaced) {
       const { write, previous } = misplaced;
-      return {
-        verdict: "broken",
-        checked,
-        reason: `lost-update: r${write.request} added ${write.amount} to ${write.key} and got ${write.value}, but r${previous.request} had left it at ${previous.value}.`,
-        anomaly: { name: "lost-update", commonName: "lost update" },
-        at: write.completed!,
-        operations: [previous.request, write.request],
-      };
+      const proof = `r${write.request} added ${write.amount} to ${write.key} and got ${write.value}, but r${previous.request} had left it at ${previous.value}`;
+      return reportLostUpdate(previous, write, proof);
     }
     const worst = anomalies.find(violatesSerializability);
     if (verdict !== "broken" || worst === undefined) {

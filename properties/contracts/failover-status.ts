@@ -27,6 +27,8 @@ export interface FailoverStatus {
 export interface ReplicaQuorum {
   readonly members: readonly string[];
   readonly size: number;
+  /** The group also has a member that votes, but cannot acknowledge a write. */
+  readonly hasArbiter?: boolean;
 }
 
 export interface ElectionRules {

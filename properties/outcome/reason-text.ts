@@ -31,6 +31,7 @@ const phrases: Readonly<Record<OutageReason, string>> = {
   disk: "waiting for the leader's disk",
   "replicas-down": "rejections because too few replicas were considered alive",
   "replicas-silent": "waiting for replicas that did not respond in time",
+  "pending-timeout": "waiting for earlier writes to time out",
   contention: "contention between lightweight transactions on the same key",
   rollback: "writing to a leader whose writes were later rolled back",
   "client-isolation": "a network partition between the clients and the leader",
@@ -38,14 +39,20 @@ const phrases: Readonly<Record<OutageReason, string>> = {
   unexplained: unexplainedPhrase,
 };
 
-export function describeReason({ reason, machines = [], activity }: OutageCause): string {
+export function describeReason({
+  reason,
+  machines = [],
+  activity,
+  hasArbiter,
+}: OutageCause): string {
   if (machines.length === 0 || reason === "yielding") return activity ?? phrases[reason];
   const names = joinWithAnd(machines);
   const [standby, was] = machines.length > 1 ? ["standbys", "were"] : ["standby", "was"];
   if (reason === "synchronous-standby") return `waiting for the synchronous ${standby} ${names}`;
   if (reason === "not-synchronous")
     return `${noCandidate} (the synchronous ${standby} ${names} ${was} unavailable)`;
-  return `${phrases[reason]} (${names} ${was} unreachable)`;
+  const arbiter = hasArbiter ? ", and an arbiter stores no writes" : "";
+  return `${phrases[reason]} (${names} ${was} unreachable${arbiter})`;
 }
 
 /** Names the same unreachable machines only beside the first of the listed reasons. */

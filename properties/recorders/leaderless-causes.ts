@@ -45,10 +45,14 @@ export function listLeaderlessCauses(
     if (!reason) return { reason: "unexplained" };
     if (reason === "contention") return { reason };
     const client = faults.locate(write.process);
-    const missing = machines.filter(
-      (machine) => faults.isDown(machine, time) || faults.areSeparated(client, machine, time),
-    );
-    return { reason, ...(missing.length > 0 && { machines: missing }) };
+    const listMissing = (at: number) =>
+      machines.filter((each) => faults.isDown(each, at) || faults.areSeparated(client, each, at));
+    const missing = listMissing(time);
+    if (missing.length > 0) return { reason, machines: missing };
+    const timesOut = reason === "replicas-silent" && write.error !== undefined;
+    return {
+      reason: timesOut && listMissing(write.invoked).length > 0 ? "pending-timeout" : reason,
+    };
   };
   const times = [...faults.changes, ...sent.map(({ invoked }) => invoked)];
   const starts = [...new Set([from, ...times.filter((time) => time > from && time < until)])];

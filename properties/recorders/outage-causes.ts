@@ -246,7 +246,12 @@ function explainLeader(
     .reduce((min, { at }) => Math.min(min, at), Number.POSITIVE_INFINITY);
   if (time >= suspectedAt) return undefined;
   const missing = findMissing(moment, machine, quorum);
-  if (missing) return { reason: "write-quorum", machines: missing };
+  if (missing)
+    return {
+      reason: "write-quorum",
+      machines: missing,
+      ...(quorum?.hasArbiter && { hasArbiter: true }),
+    };
   if (obstacle) return { reason: obstacle, ...nameReplicas(moment, status) };
   if (awaitsReplicas) return { reason: "replication" };
   if (afterElection) return { reason: "takeover", activity: afterElection };

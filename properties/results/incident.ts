@@ -168,6 +168,8 @@ export interface OutageCause {
   readonly until: number;
   /** The replicas that were missing or awaited. */
   readonly machines?: readonly string[];
+  /** An arbiter could not take their place in a "write-quorum". */
+  readonly hasArbiter?: true;
   /** What the winner of an election did during a "takeover", such as "waiting for the old lease". */
   readonly activity?: string;
 }
@@ -204,6 +206,8 @@ export type OutageReason =
   /** A coordinator considered too few replicas alive, or too few responded to it. */
   | "replicas-down"
   | "replicas-silent"
+  /** The missing replicas were back, but writes that they had not received were still waiting. */
+  | "pending-timeout"
   /** Paxos requests for one key preempted or waited for one another. */
   | "contention"
   /** The leader acknowledged writes that were later rolled back. */

@@ -23,6 +23,7 @@ const unboundedReasons = [
   "disk",
   "replicas-down",
   "replicas-silent",
+  "pending-timeout",
   "contention",
   "unexplained",
 ];

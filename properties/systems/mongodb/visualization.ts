@@ -81,7 +81,8 @@ function findObstacle(state: MemberState): FailoverStatus | undefined {
   const members = describeSet(setup).dataMembers;
   const majority = Math.floor(setup.members.length / 2) + 1;
   const size = counted ? getRequiredCopies(concern) : Math.min(majority, members.length);
-  return { awaitsReplicas: true, quorum: { members, size } };
+  const hasArbiter = members.length < setup.members.length;
+  return { awaitsReplicas: true, quorum: { members, size, hasArbiter } };
 }
 
 function describeMember({ role, primaryState, candidacy }: MemberState): Omit<RoleStatus, "epoch"> {

@@ -181,6 +181,25 @@ duration: 45s`);
     t.is(cause.split("(storage-a-1 was unreachable)").length, 2, cause);
   });
 
+test("writes that time out after a replica has returned are not blamed on silent replicas", async (t) => {
+  const { cause } = await run(`
+systems: [cassandra:ALL+ONE]
+workload: { rate: 20/s }
+faults: [{ at: 2s, kill: storage-c-1, for: 3s }]
+duration: 8s`);
+  t.regex(cause, /c-1 was unreachable\) and \d+ ms of waiting for earlier writes to time out$/);
+});
+
+test("a wait for the write quorum names an arbiter", async (t) => {
+  const { cause } = await run(`
+systems: [mongodb:majority]
+settings: { arbiters: c }
+workload: { rate: 10/s, writes: 100% }
+faults: [{ at: 1s, pause: follower, for: 2s }]
+duration: 4s`);
+  t.regex(cause, /write quorum \(storage-\S+ was unreachable, and an arbiter stores no writes\)$/);
+});
+
 test("a new leader that throttles writes has been reached", async (t) => {
   const { outage } = await run(
     `

@@ -30,7 +30,7 @@ import {
 import { isCountedAsLoss } from "./losses.ts";
 import { getNotableLag, listNotableLags } from "./notable-lags.ts";
 import { listServiceIncidents } from "./service-incidents.ts";
-import { staleCauses } from "./staleness.ts";
+import { freshnessChecks, staleCauses } from "./staleness.ts";
 import {
   describeViolation,
   hasFailedUnexpectedly,
@@ -158,7 +158,7 @@ function draftLosses(
 }
 
 /** A check names only the requests that prove its violation. */
-function draftViolations({ history, result }: IncidentInputs): readonly IncidentDraft[] {
+function draftViolations({ history, result, stale }: IncidentInputs): readonly IncidentDraft[] {
   const { faults, facts } = result;
   const { appliedTwice, losses } = facts.writes;
   // Several checks can prove the same violation. The first one is the most informative.
@@ -169,11 +169,16 @@ function draftViolations({ history, result }: IncidentInputs): readonly Incident
   );
   const drafts = Array.from(proofs.values(), ([first]) => first!)
     .filter(({ name }) => !isCountedAsLoss(name, losses))
+    .filter(({ name }) => stale.length === 0 || !freshnessChecks.includes(name))
     .map(({ name, operations, at, count = 0 }) => {
       const subject = { kind: "violation", scope: { check: name }, cause: {} } as const;
       // The request that ends last reveals the violation, so it is the first example.
       const affected = locateRequests(history, operations).sort((a, b) => b.until - a.until);
-      const times = at === undefined ? affected : [...affected, { from: at, until: at }];
+      // A request that ended before the violation is a part of its proof, but not of its period.
+      const times =
+        at === undefined
+          ? affected
+          : [...affected.filter(({ until }) => until >= at), { from: at, until: at }];
       if (times.length === 0) return draftUnidentified(subject, count, [], history);
       const draft = draftIncident(subject, affected, faults, spanPeriods(times));
       return { ...draft, isLowerBound: true as const };

@@ -11,6 +11,9 @@ export const staleCauses = {
   rollback: "the missed write was rolled back",
 } as const;
 
+/** The measured stale reads already state what these checks find. */
+export const freshnessChecks = ["no-stale-reads", "dynamo-quorum-reads-are-fresh"];
+
 /**
  * The share is of the eventual reads, unless it would then omit a stale read. There is none if no
  * such read could have been stale.

@@ -1,7 +1,7 @@
 /** What the application's reads and transactions observed. */
 
 import { countOf, lengthText } from "../../sim/parts/text/number-text.ts";
-import { staleCauses } from "../facts/staleness.ts";
+import { freshnessChecks, staleCauses } from "../facts/staleness.ts";
 import { hasInjectedBug } from "../facts/violated-checks.ts";
 import type { CaseFacts } from "../results/case-facts.ts";
 import type { OutcomeEntry } from "../results/outcome-result.ts";
@@ -285,9 +285,6 @@ function listStaleReads(
     ...(otherChecks.length === 0 ? fromCurves : []),
   ];
 }
-
-/** The measured share of stale reads already states what these checks find. */
-const freshnessChecks = ["no-stale-reads", "dynamo-quorum-reads-are-fresh"];
 
 const curveCauses: Partial<Record<StalenessCurve["reads"], string>> = staleCauses;
 

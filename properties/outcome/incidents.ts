@@ -6,7 +6,12 @@ import { describePlaces } from "../facts/place-names.ts";
 import type { Incident, IncidentKind } from "../results/incident.ts";
 import { type LeadPicture, selectLeadCases } from "../results/lead.ts";
 import type { Topic } from "../results/outcome-result.ts";
-import type { CaseResult, RunResult } from "../results/run-result.ts";
+import type {
+  CaseRecording,
+  CaseResult,
+  PropertyResult,
+  RunResult,
+} from "../results/run-result.ts";
 import { examineCase } from "./case-outcome.ts";
 import { describeCauseTest, describeFaults, staleNouns } from "./cause-text.ts";
 import {
@@ -31,6 +36,18 @@ export function rankIncidents(result: CaseResult): Incident[] {
   const { stated, problems } = examineCase(result);
   return [...new Set([...selectAll([...stated, ...problems], result), ...facts.incidents])];
 }
+
+/** Lists the incidents that a failed check is about, the most important first. */
+export const listCheckIncidents = (
+  { result, incidentRequests = {} }: CaseRecording,
+  { name, operations }: PropertyResult,
+): Incident[] =>
+  rankIncidents(result).filter(
+    ({ id, kind, scope }) =>
+      scope.check === name ||
+      (["loss", "stale-reads"].includes(kind) &&
+        incidentRequests[id]?.some((request) => operations.includes(request))),
+  );
 
 const kindsByPicture: Partial<Record<LeadPicture, readonly IncidentKind[]>> = {
   throttling: ["throttling"],

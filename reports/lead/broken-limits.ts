@@ -3,7 +3,7 @@
 import { type LimitCause, listLimitCauses } from "../../properties/facts/limit-causes.ts";
 import { getRequestId, overlapsRequest } from "../../properties/facts/limit-rules.ts";
 import { listFailuresToExplain } from "../../properties/facts/violated-checks.ts";
-import { findHeadlineIncident } from "../../properties/outcome/incidents.ts";
+import { findHeadlineIncident, listCheckIncidents } from "../../properties/outcome/incidents.ts";
 import { describeOverload } from "../../properties/outcome/load-text.ts";
 import { formatRequest } from "../../properties/outcome/operation-text.ts";
 import type { Incident } from "../../properties/results/incident.ts";
@@ -38,9 +38,18 @@ export const listBrokenLimits = (
   );
 
 /** A failed check matters more than a broken limit, and that more than the rest of the outcome. */
-export function findOpeningIncident(run: RunResult, limits: readonly CaseLimit[]) {
-  const limit = limits.find(({ incident }) => incident);
-  return limit && listFailuresToExplain(run.cases).length === 0
+export function findOpeningIncident(
+  run: RunResult,
+  cases: readonly CaseView[],
+  limits: readonly CaseLimit[],
+) {
+  const [failure] = listFailuresToExplain(run.cases);
+  const [incident] = failure
+    ? listCheckIncidents(cases[failure.index]!.recording, failure.check)
+    : [];
+  if (incident) return { caseIndex: failure!.index, incident };
+  const limit = limits.find((each) => each.incident);
+  return limit && !failure
     ? { caseIndex: limit.view.number - 1, incident: limit.incident! }
     : findHeadlineIncident(run);
 }

@@ -79,7 +79,7 @@ export function renderLeadSection(
   inputs: RecordedInputs = {},
 ): LeadSection | undefined {
   const limits = listBrokenLimits(result, cases);
-  const headline = findOpeningIncident(result, limits);
+  const headline = findOpeningIncident(result, cases, limits);
   const indexes = new Set([headline?.caseIndex ?? [], selectLeadCases(result)].flat());
   const selected = [...indexes].map((index) => cases[index]!);
   const [main] = selected;

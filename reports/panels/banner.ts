@@ -1,3 +1,4 @@
+import { survivalCheck } from "../../properties/facts/losses.ts";
 import {
   hasFailedUnexpectedly,
   hasInjectedBug,
@@ -235,8 +236,9 @@ function renderViolationLink(
     all.find(({ number }) => number === mainCase?.number);
   if (first === undefined) return undefined;
   const { number, violation } = first;
+  const noun = violation.name === survivalCheck ? "lost write" : "violation";
   const text = violation.isExpected
     ? "Jump to the expected violation"
-    : "Jump to the first violation";
+    : `Jump to the first ${noun}`;
   return markup`<a class="small" href="#${timeId(number, violation.at)}">${text}, at ${instantText(violation.at)}</a>`;
 }

@@ -83,6 +83,5 @@ function renderWitnessLinks(
   const links = operations
     .slice(0, maxLinkedOperations)
     .map((request) => markup` ${linkRequest(caseNumber, request)}`);
-  const more = operations.length - links.length;
-  return markup`<span class="under">shown by${links}${more > 0 && ` and ${countText(more)} more`}</span>`;
+  return markup`<span class="under">shown by${links}${operations.length > links.length && " and others"}</span>`;
 }

@@ -3,7 +3,7 @@
 import { listFailuresToExplain } from "../../properties/facts/violated-checks.ts";
 import { formatInstant } from "../../properties/failure-timeline/request-entries.ts";
 import { listViolationTimeline } from "../../properties/failure-timeline/violation-timeline.ts";
-import { describeIncident, rankIncidents } from "../../properties/outcome/incidents.ts";
+import { describeIncident, listCheckIncidents } from "../../properties/outcome/incidents.ts";
 import { getCaseLabel, getCheckLabel } from "../../properties/results/lead.ts";
 import type { MinimalRun, TimelineEntry } from "../../properties/results/minimal-run.ts";
 import type {
@@ -11,7 +11,6 @@ import type {
   PropertyResult,
   RunRecording,
 } from "../../properties/results/run-result.ts";
-import { countOf } from "../../sim/parts/text/number-text.ts";
 import { type Markup, markup } from "../text/escape.ts";
 
 export function renderFailurePanel({ result, cases, leastRun }: RunRecording): Markup | undefined {
@@ -26,7 +25,11 @@ export function renderFailurePanel({ result, cases, leastRun }: RunRecording): M
   const scope = cases.length > 1 ? ` in the case "${getCaseLabel(result, failure.result)}"` : "";
   const subject = `"${getCheckLabel(check, result.lead)}"${scope}`;
   const [introduction, timeline, reason] = minimal?.timeline
-    ? [introduceMinimalRun(minimal, subject), minimal.timeline, minimal.reason]
+    ? [
+        `The run was shrunk until only this remained, and ${subject} still fails. The times and values are those of the shrunk run.`,
+        minimal.timeline,
+        minimal.reason,
+      ]
     : [
         `The requests that show the failure of ${subject}, with this run's faults and status changes.${minimal?.isLeast === false ? " Shrinking did not finish." : ""}`,
         listViolationTimeline(cases[index]!, check),
@@ -43,28 +46,13 @@ function renderEntry({ at, kind, text, note }: TimelineEntry, reason: string): M
   return markup`<li class="is-${kind}"><time>${formatInstant(at)}</time><p><span>${text}</span>${detail && markup` <span class="soft">— ${detail}</span>`}</p></li>`;
 }
 
-const formatRunSize = (requests: number, faults: number): string =>
-  `${countOf(requests, "request")} and ${faults === 0 ? "no faults" : countOf(faults, "fault")}`;
-
-function introduceMinimalRun(run: MinimalRun, subject: string): string {
-  const { requests, faults, before } = run;
-  return `The run was shrunk from ${formatRunSize(before.operations, before.faults)} to ${formatRunSize(requests.length, faults.length)}, and ${subject} still fails. The times and values below are those of the shrunk run.`;
-}
-
 /** States the recorded or tested cause of the incident that contains the check's requests. */
-function describeCause(
-  { result, incidentRequests = {} }: CaseRecording,
-  { name, operations }: PropertyResult,
-): string | undefined {
-  const incident = rankIncidents(result).find(
-    ({ id, kind, scope, cause }) =>
-      (cause.mechanism ?? cause.test) &&
-      (scope.check === name ||
-        (["loss", "stale-reads"].includes(kind) &&
-          incidentRequests[id]?.some((request) => operations.includes(request)))),
+function describeCause(recording: CaseRecording, check: PropertyResult): string | undefined {
+  const incident = listCheckIncidents(recording, check).find(
+    ({ cause }) => cause.mechanism ?? cause.test,
   );
   if (incident === undefined) return undefined;
-  const { label, cause } = describeIncident(incident, result);
+  const { label, cause } = describeIncident(incident, recording.result);
   return `${label} in the whole run: ${cause}.`;
 }
 

@@ -86,8 +86,14 @@ test("a reason has its time and its first four requests", (t) => {
   const check = { ...failed, at: 1_500_001 as SimTime, operations: [1, 2, 3, 4, 5, 6] };
   t.is(
     collapseSpaces(formatReason(check)),
-    "at 1.500001 s: the reason for failed (r1, r2, r3, r4 and 2 more)",
+    "at 1.500001 s: the reason for failed (r1, r2, r3, r4 and others)",
   );
+});
+
+test("a reason omits the ID of an initial value, and the time of a lost write's acknowledgment", (t) => {
+  const name = "acknowledged-writes-survive";
+  const check = { ...failed, name, at: 1 as SimTime, operations: [-4, 2] };
+  t.is(formatReason(check), "the reason for failed (r2)");
 });
 
 test("a long recovery is not reported as a long history [slow]", async (t) => {

@@ -1,5 +1,6 @@
 /** Shows in full the checks of a run that did not end as expected. */
 
+import { survivalCheck } from "../../properties/facts/losses.ts";
 import { capitalize } from "../../properties/outcome/findings.ts";
 import { describeStanding, qualifyCheck } from "../../properties/outcome/standing-text.ts";
 import { getCaseLabel, getCheckLabel } from "../../properties/results/lead.ts";
@@ -52,10 +53,14 @@ function describeStatus({ verdict }: PropertyResult): string {
 }
 
 /** Formats the reason, with the time and the operations involved if they are known. */
-export function formatReason({ at, reason, operations, verdict }: PropertyResult): string {
-  const when = at === undefined ? "" : `at ${instantText(at, 6)}: `;
-  const shown = operations.slice(0, 4).map((request) => `r${request}`);
-  const more = operations.length > 4 ? ` and ${operations.length - 4} more` : "";
+export function formatReason({ name, at, reason, operations, verdict }: PropertyResult): string {
+  // A lost write is dated by its acknowledgment, when it was not lost yet.
+  const when = at === undefined || name === survivalCheck ? "" : `at ${instantText(at, 6)}: `;
+  // No client sent a write with a negative ID, such as that of an initial value.
+  const requests = operations.filter((request) => request >= 0);
+  const shown = requests.slice(0, 4).map((request) => `r${request}`);
+  // A check cites only a sample, so the number of the others says nothing.
+  const more = requests.length > shown.length ? " and others" : "";
   const requestList =
     verdict === "holds" || shown.length === 0 ? "" : ` (${shown.join(", ")}${more})`;
   return `${when}${reason}${requestList}`;

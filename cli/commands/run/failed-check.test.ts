@@ -46,8 +46,10 @@ workload: { rate: 10/s, keys: 5 }
 faults: [{ at: 1s, partition: [leader-zone, other-zones] }]
 duration: 50s
 expect: { holds: [acknowledged-writes-survive] }`;
+  const { list, report } = await runForPage(t, file);
+  t.regex(report, /Jump to the first lost write, at /);
   t.regex(
-    (await runForPage(t, file)).list("#why").join(),
+    list("#why").join(),
     /was partitioned.* (r\d+) put (key-\d)=\d+: ok at [\d.]+ s — this write was later lost.*becomes primary.* get \2 → .*this read missed \1.*the check fails.*rolled back/,
   );
 });
@@ -60,6 +62,57 @@ expect: { holds: [no-lost-updates] }`;
   const { list } = await runForPage(t, file, "--no-shrink");
   const [, kept] = /this write was lost, and (r\d+) was kept/.exec(list("#why").join())!;
   t.true(list("#why li").some((text) => text.includes(`${kept} put counter-`)));
+});
+
+const transfers = `systems: [mysql]
+workload:
+  rate: 20/s
+  requests: interactive-transaction
+  isolation: read-committed
+  transactions: { accounts: 4, thinkTime: 10ms }
+duration: 3s`;
+
+for (const check of ["transactions-serializable", "no-lost-updates"])
+  test(`transfers that lose updates fail ${check}, and the summary agrees [slow]`, async (t) => {
+    const { out } = await runForPage(
+      t,
+      `${transfers}\nexpect: { holds: [${check}] }`,
+      "--no-shrink",
+    );
+    const text = toPlainSpaces(out);
+    t.regex(
+      text,
+      /updates lost \(clients overwrote values.* consistency lost update.*verdict: broken/,
+    );
+    t.notRegex(text, /no violation seen|counter/);
+  });
+
+test("stale reads are one incident, which opens the page of their failed check [slow]", async (t) => {
+  const file = `systems: [cassandra:QUORUM]
+workload: { rate: 20/s, keys: 2 }
+faults: [{ at: 1s, clock-offset: clients-b, by: -2s }]
+duration: 5s
+expect: { holds: [no-stale-reads] }`;
+  const { list } = await runForPage(t, file, "--no-shrink");
+  t.deepEqual(list(".incident-list p > a"), ["22 stale reads", "1 write lost"]);
+  t.regex(list('.incident-list [aria-current="true"]').join(), /22 stale reads/);
+  t.regex(list("#why > p").at(-1)!, /by timestamp, due to clock skew;/);
+});
+
+test("a stale read on a secondary names the read preference and the initial value [slow]", async (t) => {
+  const file = `systems: [mongodb:majority+local]
+settings: { readPreference: secondary }
+workload: { rate: 20/s, keys: 3 }
+faults: [{ at: 2s, slow-link: 400ms, between: [leader, follower-2], for: 3s }]
+duration: 6s
+expect: { holds: [linearizable] }`;
+  const { list } = await runForPage(t, file);
+  t.regex(list(".failed-check").join(), /a read with readPreference=secondary can be stale/);
+  t.regex(list("#why .is-failure").join(), /not linearizable: the initial value was 0; put r/);
+  // A read-then-put is one step of a shrunk run, but two requests.
+  t.notRegex(list("#why > p")[0]!, /\d/);
+  // The first write of the proof preceded the fault.
+  t.regex(list(".incident-list li")[0]!, /^2\.26 s ?Not linearizable during the slow link/);
 });
 
 test("the page oracle notices a missing timeline, and a missing request [slow]", async (t) => {

@@ -54,7 +54,7 @@ expect: { holds: [acknowledged-writes-survive, no-stale-reads] }`,
       each.includes("From 1 s to 41 s, the leader's zone was partitioned from the other zones."),
     );
   for (const zone of ["a", "b"]) t.true(html.includes(`zone ${zone} was partitioned from`));
-  t.regex(html, /#case=3[^"]*">Jump to the first violation, at 2\.052\ss/);
+  t.regex(html, /#case=3[^"]*">Jump to the first lost write, at 2\.052\ss/);
 });
 
 const failingFunction = `systems: [dynamodb]

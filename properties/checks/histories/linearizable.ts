@@ -1,6 +1,6 @@
 import { getEnd, getStart } from "../../../sim/client/event-order.ts";
 import type { History, Operation } from "../../../sim/client/history.ts";
-import { isPaged, isStrong, isWeak } from "../../../sim/client/history.ts";
+import { isInitialPut, isPaged, isStrong, isWeak } from "../../../sim/client/history.ts";
 import { toSeconds } from "../../../sim/kernel/time.ts";
 import { appendTo } from "../../../sim/parts/collections/group-by.ts";
 import type { Value } from "../../../sim/parts/requests/condition.ts";
@@ -194,17 +194,10 @@ function describeViolation(
 }
 
 /** For example, "read r7 returned 3 (client-1, 0.5 to 0.502 s)". */
-export function describeOperation({
-  kind,
-  request,
-  process,
-  argument,
-  result,
-  invoked,
-  completed,
-  outcome,
-  error,
-}: Operation): string {
+export function describeOperation(operation: Operation): string {
+  const { kind, request, process, argument, result, invoked, completed, outcome, error } =
+    operation;
+  if (isInitialPut(operation)) return `the initial value was ${argument}`;
   const summary =
     kind === "get"
       ? `read r${request} returned ${result ?? "nothing"}`

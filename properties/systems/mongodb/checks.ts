@@ -125,6 +125,10 @@ export const mongodbChecks: SystemChecks = withEstimatedDeadlines({
     { invariants: ["mongodb-isolated-primaries-step-down"], exemption: explainSlowClock },
   ],
   guarantees: mongodbGuarantees,
+  explainWeakRead: (level, settings) =>
+    settings.readPreference === "primary"
+      ? explainWeakLevel(level, settings)
+      : `a read with readPreference=${settings.readPreference} can be stale`,
   readFinalState,
   explainWeakFinalReads: ({ settings }) =>
     settings.strongReadLevel !== "linearizable" && settings.readPreference !== "primary"

@@ -58,6 +58,37 @@ test("sweep workers load a scenario file, and a failure is shrunk [slow]", async
   t.regex((await type("replay", file, "--scenario", scenario, "--quiet")).out, /^reproduced/);
 });
 
+/** The first is what `npm init -y` writes. */
+const manifests = ['{ "type": "commonjs" }', "{}", '{ "type": "module" }'];
+
+for (const manifest of manifests) {
+  const files = {
+    "package.json": manifest,
+    "mine.ts": `import { length } from "./length.ts";\n${mine.replace("seconds(1)", "seconds(length)")}`,
+    "length.ts": "export const length: number = 1;",
+  };
+
+  test(`a TypeScript scenario runs in a project with ${manifest}`, async (t) => {
+    const { code, err } = await createProject(t, files).type("run", "mine.ts", "--no-report");
+    t.is(code, 0, err);
+  });
+
+  test(`a syntax error in TypeScript has its line in a project with ${manifest}`, async (t) => {
+    const { type } = createProject(t, { ...files, "length.ts": "export const length =\n  (1;" });
+    t.regex((await type("run", "mine.ts")).err, /^quorate: length\.ts:2: SyntaxError: /);
+  });
+}
+
+test("a TypeScript scenario can import a CommonJS file that exports a type", async (t) => {
+  const { type } = createProject(t, {
+    "package.json": manifests[0]!,
+    "mine.ts": `import length from "./length.ts";\n${mine.replace("seconds(1)", "seconds(length)")}`,
+    "length.ts": "export type Length = number;\nmodule.exports = 1 as Length;",
+  });
+  const { code, err } = await type("run", "mine.ts", "--no-report");
+  t.is(code, 0, err);
+});
+
 const wrong: readonly (readonly [string, string, RegExp])[] = [
   [
     "a syntax error",

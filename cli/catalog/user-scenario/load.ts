@@ -2,7 +2,6 @@
 
 import { statSync } from "node:fs";
 import { resolve } from "node:path";
-import { pathToFileURL } from "node:url";
 import type { CustomTarget } from "../../../scenarios/engine/fuzz/custom-target.ts";
 import type { FuzzGenerator } from "../../../scenarios/engine/fuzz/fuzz-scenario.ts";
 import { fuzzPrefix } from "../../../scenarios/engine/fuzz/prefix.ts";
@@ -19,6 +18,7 @@ import {
 import type { System } from "../../../sim/kernel/system.ts";
 import { oneOf } from "../../../sim/parts/text/nearest.ts";
 import { UsageError } from "../../process/usage-error.ts";
+import { importFile } from "./import-file.ts";
 import { describeLoadError, describeUserCodeError } from "./user-code-error.ts";
 
 /**
@@ -131,12 +131,8 @@ async function importUserModule(directory: string, path: string): Promise<UserMo
     throw new UsageError(`cannot read ${path}: no such file`);
   }
   try {
-    return await import(pathToFileURL(file).href);
+    return await importFile(file);
   } catch (error) {
-    if ((error as { readonly code?: unknown }).code === "ERR_REQUIRE_CYCLE_MODULE") {
-      const hint = 'rename it to .mts, or add "type": "module" to package.json';
-      throw new UsageError(`${path} was loaded as CommonJS, but it must be an ES module: ${hint}`);
-    }
     throw new UsageError(describeLoadError(file, directory, error) ?? `${path}: ${String(error)}`);
   }
 }

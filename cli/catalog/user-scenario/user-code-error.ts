@@ -86,7 +86,7 @@ const quorateFolders = [
 
 /**
  * Locates a syntax error or a missing import. Node.js reports the line of a syntax error only when
- * it runs the file directly, not on import.
+ * it runs the file directly, not on import. In TypeScript, the error's stack has the line.
  */
 function describeSyntaxOrImportError(
   file: string,
@@ -95,7 +95,7 @@ function describeSyntaxOrImportError(
 ): string | undefined {
   if (!(error instanceof Error)) return undefined;
   if (error.name === "SyntaxError" || error.message.startsWith("Parse error")) {
-    for (const each of listSourceFiles(file)) {
+    for (const each of listSourceFiles(file).filter((path) => !/\.[cm]?ts$/.test(path))) {
       const { status, stderr } = spawnSync(process.execPath, ["--check", each], {
         encoding: "utf8",
       });

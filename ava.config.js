@@ -2,18 +2,23 @@ import { availableParallelism } from "node:os";
 import { setFlagsFromString } from "node:v8";
 // Node unloads an addon with the last thread that uses it, and SWC crashes if it is loaded again.
 import "@swc/core";
-import { compile } from "./scripts/compile.js";
+import { tuneV8 } from "./cli/process/v8-flags.ts";
+import { generateSources } from "./scripts/generate-sources.js";
+import { cacheArguments } from "./scripts/node-arguments.ts";
 import { sourceFolders } from "./scripts/paths.js";
 
-await compile();
+await generateSources();
 
+// The flags are set before any worker starts, because each set has its own compile cache.
+// Like a short run, tests execute much code briefly.
+tuneV8("run");
 // Most of a test's objects die with its run, and no core is free to help collect them.
 setFlagsFromString("--min-semi-space-size=64");
 setFlagsFromString("--no-parallel-scavenge");
 
 // Set by scripts/run-tests.js.
 const batches = process.env.TEST_BATCHES;
-// ava reads this file only once, so each worker must then compile what has changed.
+// ava reads this file only once, so each worker must then update the generated sources.
 const isWatching = process.argv.some((arg) => /^(--watch(=true)?|-[a-z]*w[a-z]*)$/.test(arg));
 
 export default {
@@ -22,6 +27,7 @@ export default {
     a.localeCompare(b, "en", { numeric: true }),
   concurrency: availableParallelism(),
   extensions: ["js", "ts"],
+  nodeArguments: cacheArguments,
   require: ["./scripts/ava-setup.js"],
   environmentVariables: {
     AWS_EC2_METADATA_DISABLED: "true",

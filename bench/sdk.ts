@@ -56,15 +56,10 @@ export const sdk: Benchmark = {
 };
 
 function measureSdkRates(calls: number, rounds: number): SdkRates {
-  const extension = extname(import.meta.url);
-  const program = fileURLToPath(new URL(`sdk-process${extension}`, import.meta.url));
-  const loader =
-    extension === ".ts"
-      ? ["--import", new URL("../scripts/register.js", import.meta.url).href]
-      : [];
+  const program = fileURLToPath(new URL(`sdk-process${extname(import.meta.url)}`, import.meta.url));
   const { stdout, status } = spawnSync(
     process.execPath,
-    ["--expose-gc", ...loader, program, `${calls}`, `${rounds}`],
+    ["--expose-gc", program, `${calls}`, `${rounds}`],
     { encoding: "utf8", stdio: ["ignore", "pipe", "inherit"] },
   );
   if (status !== 0)

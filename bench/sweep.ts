@@ -64,17 +64,13 @@ export const sweep: Benchmark = {
 };
 
 function measureSweep(runs: number, jobs: number): SweepTiming {
-  const extension = extname(import.meta.url);
-  const program = fileURLToPath(new URL(`sweep-process${extension}`, import.meta.url));
-  const loader =
-    extension === ".ts"
-      ? ["--import", new URL("../scripts/register.js", import.meta.url).href]
-      : [];
-  const { stdout, status } = spawnSync(
-    process.execPath,
-    [...loader, program, `${runs}`, `${jobs}`],
-    { encoding: "utf8", stdio: ["ignore", "pipe", "inherit"] },
+  const program = fileURLToPath(
+    new URL(`sweep-process${extname(import.meta.url)}`, import.meta.url),
   );
+  const { stdout, status } = spawnSync(process.execPath, [program, `${runs}`, `${jobs}`], {
+    encoding: "utf8",
+    stdio: ["ignore", "pipe", "inherit"],
+  });
   if (status !== 0) throw new Error(`a sweep of ${runs} seeds exited with code ${status}`);
   return JSON.parse(stdout) as SweepTiming;
 }

@@ -4,7 +4,6 @@ import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
-import { toCompiledUrl } from "../scripts/paths.js";
 import { loadWithCodeCache } from "./code-cache.ts";
 
 function createModule(t: ExecutionContext) {
@@ -93,7 +92,7 @@ test("the module loads if the cache cannot be written", (t) => {
 
 test("each set of V8 flags has its own cache, and a changed flag prevents saving [slow]", (t) => {
   const { file } = createModule(t);
-  const loader = toCompiledUrl(new URL("code-cache.ts", import.meta.url).href);
+  const loader = import.meta.resolve("./code-cache.ts");
   const isWarm = (flags: readonly string[], beforeSave = ""): string => {
     const script = `const { loadWithCodeCache } = await import("${loader}");
       const loaded = loadWithCodeCache(process.argv[1], { name: "run", variant: "" });

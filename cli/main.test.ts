@@ -5,6 +5,7 @@ import { join } from "node:path";
 import test from "ava";
 import type { RunResult } from "../properties/results/run-result.ts";
 import { cliArguments } from "../scripts/node-arguments.ts";
+import { installedPackage } from "../scripts/paths.js";
 import { memoryIo } from "./memory-io.test-helper.ts";
 import { main } from "./program.ts";
 
@@ -48,7 +49,7 @@ test("the process exits with the command's exit code [slow]", async (t) => {
   t.regex(err, /^quorate: unknown scenario "leader-crsh": did you mean leader-crash, .+\n$/);
 });
 
-test("a Terraform file is read under a limit of 6 GB on virtual memory [slow]", (t) => {
+test("a Terraform file is read under a limit of 6 GB on virtual memory [needs package]", (t) => {
   const directory = emptyFolder();
   t.teardown(() => rmSync(directory, { recursive: true, force: true }));
   const table = `resource "aws_dynamodb_table" "notes" {
@@ -57,7 +58,9 @@ test("a Terraform file is read under a limit of 6 GB on virtual memory [slow]", 
     billing_mode = "PAY_PER_REQUEST"
   }`;
   writeFileSync(join(directory, "main.tf"), table);
-  const command = [process.execPath, ...cliArguments, "plan", "--table", "main.tf"];
+  // From the sources, type stripping would reserve 4 GiB before the program can set a limit.
+  const program = join(installedPackage!, "dist/cli/main.js");
+  const command = [process.execPath, program, "plan", "--table", "main.tf"];
   const script = 'ulimit -v 6000000 && exec "$@"';
   const out = execFileSync("bash", ["-c", script, "bash", ...command], { cwd: directory });
   t.regex(`${out}`, /^answer: Yes/);

@@ -1,6 +1,4 @@
 /**
- * Usage: node scripts/bundle-pages.js
- *
  * Minifies the scripts in reports/browser/ and the style sheets in reports/style/ into two modules.
  * Pages embed them as text, and their content security policy allows each script by its hash.
  */
@@ -152,5 +150,3 @@ export async function bundlePages() {
     writeModule(`${styleFolder}/sheets.generated.ts`, sheets, declareStyleSheet),
   ]);
 }
-
-if (process.argv[1] === fileURLToPath(import.meta.url)) await bundlePages();

@@ -1,6 +1,4 @@
 /**
- * Usage: node scripts/compile-catalog.js
- *
  * Writes a module into scenarios/catalog/generated/ for each YAML file of the catalog. A scenario's
  * module imports only its own systems, so it can export the scenario without waiting.
  */
@@ -91,5 +89,3 @@ export async function compileCatalog() {
     writeFileSync(target, `// Generated from ${path}. Do not edit.\n${code}\n`);
   }
 }
-
-if (process.argv[1] === fileURLToPath(import.meta.url)) await compileCatalog();

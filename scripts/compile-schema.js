@@ -1,12 +1,9 @@
 /**
- * Usage: node scripts/compile-schema.js
- *
  * Writes the types of a scenario description from docs/scenario.schema.json. They are generated as
  * text because a type that TypeScript derives cannot turn a description into a doc comment.
  */
 
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
 import { root } from "./paths.js";
 
 /** @typedef {Record<string, any>} Schema */
@@ -157,5 +154,3 @@ entries: {\n${entries.join("\n")}\n};
 `;
   if (!existsSync(target) || readFileSync(target, "utf8") !== text) writeFileSync(target, text);
 }
-
-if (process.argv[1] === fileURLToPath(import.meta.url)) compileSchema();

@@ -1,11 +1,12 @@
 /**
- * Compiled tests import this module in place of "ava". It skips a test whose requirements are
+ * Tests import this module in place of "ava". It skips a test whose requirements are
  * missing, and it lets many test files share one worker.
  */
 
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
+import { flushCompileCache } from "node:module";
 import ava, { registerCompletionHandler } from "ava";
-import { root, toCompiledUrl } from "./paths.js";
+import { root } from "./paths.js";
 import { isAvailable } from "./requirements.js";
 import { isGolden } from "./select-golden.js";
 import { findTier, isSelected, listRequirements } from "./test-tiers.js";
@@ -129,7 +130,7 @@ export async function declareBatch(paths, selection, logFile) {
     loading = { path, tests: [], hooks: [] };
     log({ started: path });
     try {
-      await import(toCompiledUrl(new URL(path, root).href));
+      await import(new URL(path, root).href);
       if (loading.tests.length === 0) throw new Error("the file declares no test");
       files.push(loading);
     } catch (error) {
@@ -138,6 +139,8 @@ export async function declareBatch(paths, selection, logFile) {
     }
   }
   loading = undefined;
+  // Otherwise the cache is written when this worker ends, which is too late for the next ones.
+  flushCompileCache();
   const tests = files.flatMap((file) => file.tests);
   ava.serial("every file in the batch loads", (t) => {
     for (const error of errors.values()) t.log(error instanceof Error ? error.stack : error);

@@ -1,11 +1,9 @@
-/** Locates the TypeScript sources and their compiled copies in dist-test/. */
+/** Locates the sources, and the working files of the tests in dist-test/. */
 
 import { readdirSync } from "node:fs";
 
 export const root = new URL("../", import.meta.url);
 export const output = new URL("dist-test/", root);
-/** This package declares tests too, so its import of "ava" is redirected like ours. */
-export const compiledFastCheckAva = new URL("fast-check-ava.js", output);
 /** The folder of the packed and installed package. Only .ci/run provides one. */
 export const installedPackage = process.env.TEST_PACKAGE;
 export const sourceFolders = [
@@ -20,15 +18,15 @@ export const sourceFolders = [
   "scripts",
 ];
 
-/**
- * @param {string} url
- * @returns {string} the URL of the compiled copy, or `url` itself if it is not one of our sources
- */
-export function toCompiledUrl(url) {
-  if (!url.startsWith(root.href) || !url.endsWith(".ts")) return url;
-  const path = url.slice(root.href.length, -".ts".length);
-  return sourceFolders.includes(path.slice(0, path.indexOf("/"))) ? `${output}${path}.js` : url;
-}
+/** @returns {string[]} every TypeScript file, relative to the repository root */
+export const listSources = () =>
+  sourceFolders
+    .flatMap((folder) =>
+      readdirSync(new URL(folder, root), { recursive: true, encoding: "utf8" })
+        .filter((name) => name.endsWith(".ts"))
+        .map((name) => `${folder}/${name.replaceAll("\\", "/")}`),
+    )
+    .sort();
 
 /** Lists the built-in scenarios' modules, such as "scenarios/catalog/cost/billing.ts". */
 export const listScenarioSources = () =>

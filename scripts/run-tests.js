@@ -7,7 +7,7 @@
 
 import { posix } from "node:path";
 import { closest } from "fastest-levenshtein";
-import { listSources } from "./compile.js";
+import { listSources } from "./paths.js";
 import { runTestFiles } from "./test-batches.js";
 import { listShards, openProgress } from "./test-shards.js";
 import { estimateSeconds, readTimes, updateTimes, writeTimes } from "./test-tiers.js";

@@ -1,11 +1,10 @@
 /** Divides the full tier into shards, and remembers which files have passed on the current source. */
 
 import { execFileSync } from "node:child_process";
-import { createHash } from "node:crypto";
-import { existsSync, readFileSync, statSync } from "node:fs";
+import { createHash, randomUUID } from "node:crypto";
+import { existsSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { writeAtomically } from "./compile.js";
 import { output, root, sourceFolders } from "./paths.js";
 import { splitByTime } from "./test-batches.js";
 import { findTier, sumSeconds } from "./test-tiers.js";
@@ -58,7 +57,10 @@ export function openProgress(
         if (toKey(path) === toKey(path, current)) passes.add(toKey(path));
       for (const { path, title, outcome } of results)
         if (findTier(title) === "full" && outcome !== "passed") passes.delete(toKey(path));
-      writeAtomically(file, JSON.stringify({ source: opened.source, passed: [...passes] }));
+      // Another test run may be reading the file.
+      const temporary = new URL(`${file}.${randomUUID()}`);
+      writeFileSync(temporary, JSON.stringify({ source: opened.source, passed: [...passes] }));
+      renameSync(temporary, file);
     },
   };
 }

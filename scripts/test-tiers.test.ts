@@ -5,8 +5,7 @@ import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import test, { type ExecutionContext } from "ava";
 import * as fc from "fast-check";
-import { listSources } from "./compile.js";
-import { root } from "./paths.js";
+import { listSources, root } from "./paths.js";
 import { listShards, openProgress } from "./test-shards.js";
 import {
   estimateSeconds,

@@ -5,7 +5,6 @@ import { dirname, join } from "node:path";
 import test from "ava";
 import { root } from "./paths.js";
 import { isAvailable } from "./requirements.js";
-import { transpile } from "./transpile.js";
 
 const runWithoutPrograms = (...args: readonly string[]) =>
   spawnSync(process.execPath, args, { cwd: root, env: { PATH: "" }, encoding: "utf8" });
@@ -77,20 +76,6 @@ test("the check stops at a failed static check, but reports every failed tier [n
   t.deepEqual(runCi("full.sim", "--full sim"), { status: 1, failed: ["sim"] });
   t.deepEqual(runCi("types", "--full"), { status: 0, failed: [] });
   t.is(runCi("nothing", "--ful").status, 254);
-});
-
-test("the compiler rewrites imports but not strings that look like them", async (t) => {
-  const text = '`\nimport { b } from "./b.ts"; import("./c.ts")`';
-  const code = await transpile(
-    `import { a } from "./a.ts"; a(${text});`,
-    new URL("sim/x.ts", root),
-  );
-  t.true(code.includes('from "./a.js"'));
-  t.true(code.includes(text));
-});
-
-test("stack traces name the TypeScript source", (t) => {
-  t.regex(new Error("here").stack!, /test-tools\.test\.ts:\d+/);
 });
 
 test("the build removes compiled files only if their source is gone", (t) => {

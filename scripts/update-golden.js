@@ -7,7 +7,7 @@
 
 import { posix } from "node:path";
 import { closest } from "fastest-levenshtein";
-import { listSources } from "./compile.js";
+import { listSources } from "./paths.js";
 import { hasGoldenTests, listScenarioNames } from "./select-golden.js";
 import { runTestFiles } from "./test-batches.js";
 import { estimateSeconds, readTimes } from "./test-tiers.js";

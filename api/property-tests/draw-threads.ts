@@ -23,7 +23,7 @@ export const countCores = (): number =>
 /** A worker's first draw takes as long as about ten others, because it compiles the simulator. */
 const maxDrawsAhead = 32;
 
-const entry = import.meta.url.endsWith(".ts") ? "./draw-queue-from-sources.js" : "./draw-queue.js";
+const entry = import.meta.url.endsWith(".ts") ? "./draw-queue.ts" : "./draw-queue.js";
 
 /** Text works with every `--input-type` that the thread inherits, and a file does not. */
 const workerCode = `Promise.all([import(${JSON.stringify(new URL(entry, import.meta.url).href)}), import("node:worker_threads")])

@@ -10,6 +10,7 @@ import { parseHTML } from "linkedom";
 import { parse } from "yaml";
 import { checkBothLayouts, openBrowser, openPage } from "../../reports/browser.test-helper.ts";
 import { withFixedSeed } from "../../scenarios/property-tests/fixed-seed.test-helper.ts";
+import { cacheArguments } from "../../scripts/node-arguments.ts";
 import { lengthText } from "../../sim/parts/text/number-text.ts";
 import {
   buildScenario,
@@ -248,7 +249,7 @@ for (const maxOutage of ${JSON.stringify(limits)}) {
 }`;
   writeFileSync(join(folder, name), source);
   const env = { ...process.env, QUORATE_REPORT_DIR: "reports" };
-  const args = ["--import", new URL("scripts/register.js", root).href, name];
+  const args = [...cacheArguments, name];
   await promisify(execFile)(process.execPath, args, { cwd: folder, env });
 }
 

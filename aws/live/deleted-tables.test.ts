@@ -4,7 +4,7 @@ import { execFile } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { inspect, promisify } from "node:util";
 import test from "ava";
-import { loaderArguments } from "../../scripts/node-arguments.ts";
+import { cacheArguments } from "../../scripts/node-arguments.ts";
 import { createFault } from "../../sim/faults/schedule.ts";
 import type { AnyRole } from "../../sim/kernel/role.ts";
 import { us } from "../../sim/kernel/time.ts";
@@ -19,7 +19,7 @@ import { openChurnRegion } from "./table-churn.test-helper.ts";
 test("no function does more work for the 200th table than for the 20th [check]", async (t) => {
   const program = fileURLToPath(new URL("count-churn.test-helper.ts", import.meta.url));
   // Optimized code does not count the calls that it has inlined.
-  const args = ["--no-opt", "--no-maglev", ...loaderArguments, program];
+  const args = ["--no-opt", "--no-maglev", ...cacheArguments, program];
   const { stdout } = await promisify(execFile)(process.execPath, args, {
     maxBuffer: 1e8,
   });

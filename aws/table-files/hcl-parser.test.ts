@@ -1,6 +1,8 @@
 import { spawnSync } from "node:child_process";
+import { pathToFileURL } from "node:url";
 import test from "ava";
-import { loaderArguments } from "../../scripts/node-arguments.ts";
+import { cacheArguments } from "../../scripts/node-arguments.ts";
+import { installedPackage } from "../../scripts/paths.js";
 import { parseTable } from "./table-definition.ts";
 
 const table = (body: string) => `
@@ -64,19 +66,20 @@ test("a crash of the parser is reported, and the next file is read [slow]", (t) 
 });
 
 /** Parses a source in a new process, after the statements in `setup`. */
-function parseInProcess(nodeFlags: readonly string[], setup: string, source: string) {
-  const module = new URL("./table-definition.ts", import.meta.url);
+function parseInProcess(module: URL, nodeFlags: readonly string[], setup: string, source: string) {
   const script = `const { parseTable } = await import("${module}"); ${setup};
     console.log(parseTable(fs.readFileSync(0, "utf8")).described.name)`;
   return spawnSync(
     process.execPath,
-    [...nodeFlags, ...loaderArguments, "--input-type=module", "-e", script],
+    [...nodeFlags, ...cacheArguments, "--input-type=module", "-e", script],
     { encoding: "utf8", input: source, timeout: 50_000 },
   );
 }
 
-test("a parser that cannot allocate its memory fails at once with the cause [slow]", (t) => {
-  const { stderr } = parseInProcess(["--wasm-max-mem-pages=1"], "", table(""));
+test("a parser that cannot allocate its memory fails at once with the cause [needs package]", (t) => {
+  // The sources cannot load under this limit, because type stripping is WebAssembly too.
+  const module = pathToFileURL(`${installedPackage}/dist/aws/table-files/table-definition.js`);
+  const { stderr } = parseInProcess(module, ["--wasm-max-mem-pages=1"], "", table(""));
   t.regex(stderr, /the HCL parser failed \(WebAssembly.*memory.*ulimit -v/i);
 });
 
@@ -88,7 +91,8 @@ test("a parser that runs out of heap is an error, and not a hang or a crash [slo
     try { parseTable(${JSON.stringify(table(""))}); } catch (error) { console.error(error.message); }
     Atomics.wait = wait;
     await new Promise(setImmediate)`;
-  const { status, stdout, stderr } = parseInProcess([], setup, table(""));
+  const module = new URL("./table-definition.ts", import.meta.url);
+  const { status, stdout, stderr } = parseInProcess(module, [], setup, table(""));
   t.regex(stderr, /parser failed \(no response in 60 s.*ulimit -v/);
   t.deepEqual([status, stdout], [0, "notes\n"], stderr);
 });

@@ -24,7 +24,7 @@ const youngGenerationMb = 24;
  */
 export async function openPool(threads: number, minThreads = threads): Promise<ThreadPool> {
   const { Piscina } = await import("piscina");
-  const file = extname(import.meta.url) === ".ts" ? "../worker-from-sources.js" : "../worker.js";
+  const file = `../worker${extname(import.meta.url)}`;
   const pool = new Piscina<object, unknown>({
     filename: toLoadableUrl(new URL(file, import.meta.url)),
     minThreads,

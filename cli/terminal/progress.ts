@@ -45,7 +45,7 @@ export function withProgress(given: Io): { readonly io: Io; start(): void; stop(
 
 function startDrawing({ err: { descriptor, columns }, now }: Io, line: ProgressLine): Send {
   const [started, width] = [now().getTime(), (columns || 80) - 1];
-  // Another thread can neither write to a screen in memory nor load TypeScript.
+  // Another thread cannot write to a screen in memory, and its .js file exists only in the build.
   if (descriptor === undefined || extname(import.meta.url) === ".ts") {
     const text = new ProgressText(started);
     let drawnAt = started;

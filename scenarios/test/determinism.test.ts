@@ -6,7 +6,7 @@
 import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import test from "ava";
-import { loaderArguments } from "../../scripts/node-arguments.ts";
+import { cacheArguments } from "../../scripts/node-arguments.ts";
 import { seconds } from "../../sim/kernel/time.ts";
 import clockDrift from "../catalog/generated/clock-drift-against-a-lease.generated.ts";
 import grayFailure from "../catalog/generated/gray-failure-of-a-leader.generated.ts";
@@ -72,7 +72,7 @@ test("leader-crash produces the same run in another process [slow]", (t) => {
   `;
   const printed = execFileSync(
     process.execPath,
-    [...loaderArguments, "--input-type=module", "--eval", code],
+    [...cacheArguments, "--input-type=module", "--eval", code],
     { cwd: fileURLToPath(new URL("../../", import.meta.url)), encoding: "utf8" },
   );
   t.is(printed.trim(), fingerprint(leaderCrash, 5, "fast"));

@@ -14,7 +14,6 @@ type SendCommand = (command: object) => Promise<ClientResponse>;
 
 export const nodeGatewayCommand = [
   process.execPath,
-  ...["--import", import.meta.resolve("tsx")],
   fileURLToPath(new URL("node-gateway.ts", import.meta.url)),
 ];
 

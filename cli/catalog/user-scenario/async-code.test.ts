@@ -6,7 +6,7 @@ import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { consumer } from "../../../scenarios/engine/testing/consumer.test-helper.ts";
 import { readDoc } from "../../../scenarios/engine/testing/protocol-guide.test-helper.ts";
-import { cliArguments, loaderArguments } from "../../../scripts/node-arguments.ts";
+import { cliArguments } from "../../../scripts/node-arguments.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 import { runExamples } from "../../examples.test-helper.ts";
 import { hashCode } from "../../run-store/stored-inputs.ts";
@@ -143,7 +143,7 @@ for (const [source, schedule] of [
     const handle = `handle(state, event, effects) { const late = () => effects.mark("late"); ${schedule}; }`;
     const { directory } = createProject(t, { "late.mjs": toRole(handle) });
     for (const line of ["run ./late.mjs --no-report", "sweep ./late.mjs --seeds 1..2 --jobs 2"]) {
-      const args = [...loaderArguments, ...cliArguments, ...line.split(" ")];
+      const args = [...cliArguments, ...line.split(" ")];
       const { status, stdout, stderr } = spawnSync(process.execPath, args, {
         cwd: directory,
         encoding: "utf8",

@@ -10,7 +10,7 @@ import { planRun, runScenario } from "../../../scenarios/engine/run.ts";
 import { holds } from "../../../scenarios/engine/scenario.ts";
 import { consumer } from "../../../scenarios/engine/testing/consumer.test-helper.ts";
 import { dynamodb } from "../../../scenarios/systems/dynamodb.ts";
-import { cliArguments, loaderArguments } from "../../../scripts/node-arguments.ts";
+import { cliArguments } from "../../../scripts/node-arguments.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 import { memoryIo } from "../../memory-io.test-helper.ts";
 import twoCases from "../../test/fixtures/two-cases.ts";
@@ -98,7 +98,7 @@ export default scenario({
 
 function startCli(t: ExecutionContext, directory: string, line: string) {
   t.timeout(300_000);
-  const words = [...loaderArguments, ...cliArguments, ...line.split(" ")];
+  const words = [...cliArguments, ...line.split(" ")];
   const child = spawn(process.execPath, words, { cwd: directory });
   t.teardown(() => child.kill("SIGKILL"));
   const printed = { out: "", err: "" };

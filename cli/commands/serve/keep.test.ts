@@ -16,8 +16,8 @@ async function startServer(t: ExecutionContext, folder: string, ...flags: readon
     return ["--table", `${name}.json`];
   });
   const words = ["serve", "--port", "0", "--keep", "kept", ...tables, ...flags];
-  // Source maps and the optimizing compiler only slow down such a short-lived process.
-  const child = spawn(process.execPath, ["--no-opt", cliArguments.at(-1)!, ...words], {
+  // The optimizing compiler only slows down such a short-lived process.
+  const child = spawn(process.execPath, ["--no-opt", ...cliArguments, ...words], {
     cwd: folder,
     stdio: ["ignore", "pipe", "inherit"],
   });

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import test, { type ExecutionContext } from "ava";
 import { consumer } from "../../../scenarios/engine/testing/consumer.test-helper.ts";
-import { cliArguments, loaderArguments } from "../../../scripts/node-arguments.ts";
+import { cliArguments } from "../../../scripts/node-arguments.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 import { memoryIo } from "../../memory-io.test-helper.ts";
 import { main } from "../../program.ts";
@@ -112,7 +112,7 @@ async function signalOn(
 ) {
   t.timeout(300_000);
   const directory = createProject(t, code);
-  const words = [...loaderArguments, ...cliArguments, ...line.split(" ")];
+  const words = [...cliArguments, ...line.split(" ")];
   const child = spawn(process.execPath, words, { cwd: directory });
   t.teardown(() => child.kill("SIGKILL"));
   let out = "";

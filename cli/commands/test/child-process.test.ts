@@ -3,7 +3,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import test from "ava";
-import { loaderArguments } from "../../../scripts/node-arguments.ts";
+import { cacheArguments } from "../../../scripts/node-arguments.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 import { runChild } from "./child-process.ts";
 
@@ -54,7 +54,7 @@ test("with stubs of Windows' programs, npm.cmd starts and a timeout kills its tr
     await runChild(["npm", "test"], options);`;
   const { status, stderr } = spawnSync(
     process.execPath,
-    [...loaderArguments, "--input-type=module", "-e", script],
+    [...cacheArguments, "--input-type=module", "-e", script],
     { cwd: directory, env: { PATH: `${directory}:${process.env.PATH}` }, timeout: 50_000 },
   );
   t.is(status, 0, String(stderr));

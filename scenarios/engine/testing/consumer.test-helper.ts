@@ -9,7 +9,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { ExecutionContext } from "ava";
-import { loaderArguments } from "../../../scripts/node-arguments.ts";
+import { cacheArguments } from "../../../scripts/node-arguments.ts";
+import { listScenarioSources, toScenarioName } from "../../../scripts/paths.js";
 
 const root = fileURLToPath(new URL("../../../", import.meta.url));
 
@@ -39,7 +40,7 @@ export function consumer(t: ExecutionContext): Consumer {
     directory,
     run(file) {
       // The default reporter depends on the Node version.
-      const args = [...loaderArguments, "--test-reporter=tap", file];
+      const args = [...cacheArguments, "--test-reporter=tap", file];
       const { status, stdout, stderr } = spawnSync(process.execPath, args, {
         cwd: directory,
         encoding: "utf8",
@@ -55,18 +56,20 @@ export function consumer(t: ExecutionContext): Consumer {
 function packageOfSources() {
   const { name, type, exports } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
   const toSource = (path: string): string =>
-    path.startsWith("./dist/stubs/")
-      ? path.replace("./dist/", "./source/dist-test/")
-      : path.replace("./dist/", "./source/").replace(/\.js$/, ".ts");
+    path.replace("./dist/", "./source/").replace(/\.js$/, ".ts");
   const entries = Object.entries(exports as Record<string, string | { import: string }>);
   return {
     name,
     type,
-    exports: Object.fromEntries(
-      entries.map(([key, to]) => [
+    exports: Object.fromEntries([
+      ...entries.map(([key, to]) => [
         key,
         toSource(typeof to === "string" ? to : to.import.replace("/entries/", "/api/")),
       ]),
-    ),
+      ...listScenarioSources().map((path) => [
+        `./scenarios/${toScenarioName(path)}`,
+        `./source/${path}`,
+      ]),
+    ]),
   };
 }

@@ -4,7 +4,7 @@ import { execFile } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import test from "ava";
-import { loaderArguments } from "../../../scripts/node-arguments.ts";
+import { cacheArguments } from "../../../scripts/node-arguments.ts";
 
 const program = fileURLToPath(new URL("count-work.test-helper.ts", import.meta.url));
 const ourCode = /\/(properties|sim\/systems)\//;
@@ -21,7 +21,7 @@ for (const variant of variants) {
   test(`no function does more work per event on 1,000 partitions than on 10: ${variant} [slow]`, async (t) => {
     const { stdout } = await promisify(execFile)(
       process.execPath,
-      [...loaderArguments, program, variant, "10", "1000"],
+      [...cacheArguments, program, variant, "10", "1000"],
       { maxBuffer: 1e8 },
     );
     const [small, large] = JSON.parse(stdout) as Record<string, number>[];

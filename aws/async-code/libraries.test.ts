@@ -6,9 +6,9 @@ const fingerprints = {
   yjs: "c68fe973b031b603",
   scuttlebutt: "ef7bf256171e497d",
   tinyraft: "542c7a713de05479",
-  automerge: "141766044b94deef",
+  automerge: "bf23dcf4484af529",
   pouchdb: "53e8e4d4097ee00d",
-  skiff: "8ef86080fa77925b",
+  skiff: "a4328e6d851e4aca",
   "broadcast-channel": "ae80f292941b7201",
 };
 

@@ -15,7 +15,7 @@ const forbid = (name, [from, ...fromExceptions], [to, ...toExceptions], comment)
 
 const anyOf = (names) => `(${names.join("|")})`;
 
-/** The order of layers and folders does not apply to imports of this folder, which has its own rules. */
+/** The order of layers does not apply to imports of this folder, which has its own rules. */
 const migrations = "^cli/migrations/";
 
 const toPattern = (file) => `^${file.replaceAll(".", "\\.")}$`;
@@ -91,7 +91,7 @@ const folderRules = Object.entries(importOrder).flatMap(([layer, contents]) => {
       forbid(
         "folder-order",
         [`^${layer}/${folder}/`],
-        [`^${layer}/`, `^${layer}/${anyOf(folders.slice(0, index + 1))}/`, migrations],
+        [`^${layer}/`, `^${layer}/${anyOf(folders.slice(0, index + 1))}/`],
         "A folder may import only those before it in scripts/import-order.cjs. Move the code.",
       ),
     ),

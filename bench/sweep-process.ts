@@ -3,8 +3,8 @@
  * taken.
  */
 
-import type { SweepUnit } from "../cli/commands/sweep/plan.ts";
 import { openLocalWorkers } from "../cli/commands/sweep/sweep-workers.ts";
+import type { SweepUnit } from "../cli/formats/sweep-plan.ts";
 import type { SweepTiming } from "./sweep.ts";
 
 const [runs, jobs] = process.argv.slice(2).map(Number) as [number, number];

@@ -13,9 +13,10 @@ import { consumer } from "../scenarios/engine/testing/consumer.test-helper.ts";
 import { installedPackage } from "../scripts/paths.js";
 import { type CommandOutput, createTestCli } from "./commands.test-helper.ts";
 import { readText } from "./files/text-file.ts";
+import type { RunFile } from "./formats/run-types.ts";
 import { memoryIo } from "./memory-io.test-helper.ts";
 import { isWrittenBefore } from "./migrations/releases.ts";
-import { parseRunFile, type RunFile } from "./run-store/run-file.ts";
+import { parseRunFile } from "./run-store/run-file.ts";
 import { readInputFile } from "./run-store/store.ts";
 
 /** The files of this and later versions replay as identical. Raise it when a model changes. */

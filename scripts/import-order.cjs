@@ -91,10 +91,11 @@ module.exports = {
     files: "reads text, and writes files atomically",
     tables: "opens a user's table definition, and masks its secrets",
     catalog: "finds a scenario by name, or loads the user's file",
-    "run-store": "the files of a stored run",
+    formats: "the contents of stored runs and sweeps",
     options: "the flags that commands share",
+    migrations: "converts stored data on entry; only the files that read it may import this folder",
+    "run-store": "reads and writes the files of a stored run",
     parallel: "worker threads",
     commands: "one folder per command",
-    migrations: "converts stored data on entry; only the files that read it may import this folder",
   },
 };

@@ -104,6 +104,8 @@ test("the import check fails on a cycle between two folders, and on an unlisted 
     [],
   );
   t.false(isRejected("cli/commands", "cli/options"));
+  t.true(isRejected("cli/migrations", "cli/commands"));
+  t.true(isRejected("cli/migrations", "cli/run-store"));
   t.true(isRejected("cli/commands/test", "api"));
   t.false(isRejected("cli/test", "api"));
   for (const [file, to, isAllowed] of migrationImports)

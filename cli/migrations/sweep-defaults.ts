@@ -6,7 +6,7 @@
 import { findScenario } from "../catalog/catalog.ts";
 import type { LoadOptions } from "../catalog/user-scenario/load-data-file.ts";
 import { filePath, isCodeFile } from "../catalog/user-scenario/path.ts";
-import { listPlanVariants, type PlanVariant, type SweepPlan } from "../commands/sweep/plan.ts";
+import { listPlanVariants, type PlanVariant, type SweepPlan } from "../formats/sweep-plan.ts";
 import { resolveChanges } from "../options/settings.ts";
 import { applyVariant } from "../options/vary.ts";
 import { UsageError } from "../process/usage-error.ts";

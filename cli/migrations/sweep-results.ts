@@ -3,8 +3,8 @@
 import type { CaseSample, SeedEvidence, Variant } from "../../properties/results/study-result.ts";
 import { fuzzPrefix } from "../../scenarios/engine/fuzz/prefix.ts";
 import { findAliasScope, resolveAlias } from "../../sim/parts/settings/resolve-aliases.ts";
-import type { SweepPlan } from "../commands/sweep/plan.ts";
-import { type CaseProperty, compactLine, type SeedLine } from "../commands/sweep/seed-line.ts";
+import { type CaseProperty, compactLine, type SeedLine } from "../formats/seed-line.ts";
+import type { SweepPlan } from "../formats/sweep-plan.ts";
 import { toStandardCase, toStandardSystem } from "./case-names.ts";
 import { upgradeCellRun } from "./matrix-runs.ts";
 import { createInputMigration, createResultMigration, hasRegionIds } from "./region-names.ts";

@@ -7,7 +7,7 @@ import { basename, dirname } from "node:path";
 import { overviewNavigation, renderHeaderTag } from "../../reports/layout/page-header.ts";
 import { isObject, tryParseJson } from "../../scenarios/inputs/parsing.ts";
 import { readFileStart, readQuorateJson, tryReadText } from "../files/folders.ts";
-import { isOverviewPage, readMarker, readSweepHeader } from "../run-store/output-markers.ts";
+import { isOverviewPage, readMarker, readSweepHeader } from "../formats/output-markers.ts";
 
 type Recognizer = (path: string) => boolean;
 

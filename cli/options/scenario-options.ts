@@ -20,8 +20,8 @@ import {
   type WorkloadFlagValues,
 } from "../../scenarios/inputs/workload/workload-flag-parser.ts";
 import { parseDuration } from "../../sim/parts/text/duration-text.ts";
+import type { RunParameters } from "../formats/run-types.ts";
 import { UsageError, withRangeErrorsAsUsage, withUsageErrors } from "../process/usage-error.ts";
-import type { RunParameters } from "../run-store/replay-command.ts";
 import { noFaults } from "./fault-flags.ts";
 
 export type ScenarioOptions = Partial<

@@ -1,6 +1,6 @@
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
+import type { SeedRange } from "../formats/run-types.ts";
 import { UsageError } from "../process/usage-error.ts";
-import type { SeedRange } from "../run-store/replay-command.ts";
 import type { Io } from "../terminal/io.ts";
 import { printable } from "../terminal/printable.ts";
 

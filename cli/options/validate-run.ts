@@ -2,8 +2,8 @@ import { checkRunSize, rejectLargeFile } from "../../scenarios/engine/run-size.t
 import { rejectUnusedPreference } from "../../scenarios/engine/runner/prepare/read-levels.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
+import type { RunParameters } from "../formats/run-types.ts";
 import { withRangeErrorsAsUsage } from "../process/usage-error.ts";
-import type { RunParameters } from "../run-store/replay-command.ts";
 import { validateUserSchedule } from "./fault-flags.ts";
 import { checkChanges, previewCases } from "./settings.ts";
 

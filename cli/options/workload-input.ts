@@ -26,8 +26,8 @@ import { bytesText, countText } from "../../sim/parts/text/number-text.ts";
 import { heldByReader, scratchFile } from "../files/scratch-file.ts";
 import { locateSecrets, readSecrets, type SecretPositions } from "../files/secret-positions.ts";
 import { readInDetectedMode } from "../files/text-file.ts";
+import type { WorkloadSource } from "../formats/run-types.ts";
 import { describeSystemError, UsageError, withUsageErrors } from "../process/usage-error.ts";
-import type { WorkloadSource } from "../run-store/run-file.ts";
 import type { Io } from "../terminal/io.ts";
 
 /** A workload from `--workload`, which replaces the scenario's own. */

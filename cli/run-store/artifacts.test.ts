@@ -1,8 +1,8 @@
 import test from "ava";
 import { sampleDrift } from "../../reports/test/sample/recording.ts";
 import { noCause, noIndex, Trace, traceCodes } from "../../sim/kernel/trace/trace.ts";
+import type { RunFile } from "../formats/run-types.ts";
 import { createRunArtifacts } from "./artifacts.ts";
-import type { RunFile } from "./run-file.ts";
 
 const recording = sampleDrift("holds");
 const traces = recording.cases.map(({ result }) => {

@@ -3,9 +3,10 @@ import { describeOutcome } from "../../properties/outcome/outcome.ts";
 import type { RunRecording } from "../../properties/results/run-result.ts";
 import { renderReport } from "../../reports/page.ts";
 import type { Trace } from "../../sim/kernel/trace/trace.ts";
+import type { RunFile } from "../formats/run-types.ts";
 import { historyTable } from "./history-table.ts";
 import type { OutputFile } from "./output-folder.ts";
-import { formatRunFile, type RunFile } from "./run-file.ts";
+import { formatRunFile } from "./run-file.ts";
 import { encodeTraceFile } from "./trace-file.ts";
 import { maxTraceRecords, traceLines } from "./trace-lines.ts";
 

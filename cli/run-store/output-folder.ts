@@ -22,6 +22,7 @@ import { countOf } from "../../sim/parts/text/number-text.ts";
 import { type Lock, lockFolder, withWriteLock } from "../files/folder-lock.ts";
 import { clearLeftovers, createTempPath } from "../files/temp-paths.ts";
 import { type FileChunks, moveOver, writeChunks } from "../files/write-file.ts";
+import { completionMarker } from "../formats/output-markers.ts";
 import { UsageError } from "../process/usage-error.ts";
 import type { Io } from "../terminal/io.ts";
 import {
@@ -33,7 +34,6 @@ import {
   writeNote,
 } from "./existing-files.ts";
 import { keepIfBlocked, moveAside } from "./open-output.ts";
-import { completionMarker } from "./output-markers.ts";
 import {
   findOwners,
   findWriters,

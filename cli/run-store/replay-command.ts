@@ -7,27 +7,7 @@ import {
 import { shellQuote } from "../../sim/parts/text/shell-quote.ts";
 import { splitSystemSuffix } from "../catalog/system-suffix.ts";
 import { filePath, isCodeFile } from "../catalog/user-scenario/path.ts";
-import type { RunFile } from "./run-file.ts";
-
-/** The parameters that determine what happens in a run. */
-export type RunParameters = Pick<
-  RunFile,
-  | "scenario"
-  | "seed"
-  | "mode"
-  | "changes"
-  | "workload"
-  | "weather"
-  | "schedule"
-  | "pct"
-  | "table"
-  | "fileTables"
-  | "load"
-  | "for"
-  | "mainOnly"
-  | "maxEvents"
-  | "shrunk"
->;
+import type { RunFile, RunParameters, SeedRange } from "../formats/run-types.ts";
 
 type ReplayOptions = Omit<RunParameters, "scenario" | "seed" | "mode" | "workload">;
 
@@ -171,11 +151,6 @@ function optionArgs({
   if (mainOnly) args.push("--main-only");
   if (maxEvents !== undefined) args.push("--max-events", String(maxEvents));
   return args;
-}
-
-export interface SeedRange {
-  readonly first: number;
-  readonly last: number;
 }
 
 export function formatTableArgs({

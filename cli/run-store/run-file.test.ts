@@ -1,6 +1,7 @@
 import test from "ava";
+import type { RunFile } from "../formats/run-types.ts";
 import { UsageError } from "../process/usage-error.ts";
-import { formatRunFile, parseRunFile, type RunFile } from "./run-file.ts";
+import { formatRunFile, parseRunFile } from "./run-file.ts";
 
 const run: RunFile = {
   tool: "quorate",

@@ -4,10 +4,10 @@ import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
 import { relativeUrl, tryReadFile } from "../files/folders.ts";
+import { completionMarker, isOverviewPage } from "../formats/output-markers.ts";
 import type { Io } from "../terminal/io.ts";
 import { canReplace, writeNote } from "./existing-files.ts";
 import { commitFiles, rejectFilesInTheWay, type StagedFolder } from "./output-folder.ts";
-import { completionMarker, isOverviewPage } from "./output-markers.ts";
 import { findOwners, isInside, listHashes, type OutputOwner } from "./output-record.ts";
 import { chooseFolder, displayPath } from "./store.ts";
 

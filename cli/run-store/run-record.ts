@@ -1,8 +1,7 @@
 /** Builds a run file without Node's modules, so that the playground can do it too. */
 
 import type { RunOutput } from "../../scenarios/engine/run.ts";
-import type { RunParameters } from "./replay-command.ts";
-import type { RunFile } from "./run-file.ts";
+import type { RunFile, RunParameters } from "../formats/run-types.ts";
 
 export function createRunFile(
   { recording: { result }, fingerprints }: Pick<RunOutput, "recording" | "fingerprints">,

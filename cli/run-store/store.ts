@@ -14,10 +14,10 @@ import { toFileNamePart } from "../catalog/user-scenario/path.ts";
 import { assertFolderWritable } from "../files/check-writable.ts";
 import { isTempPath } from "../files/temp-paths.ts";
 import { readText } from "../files/text-file.ts";
+import { readMarker } from "../formats/output-markers.ts";
 import { describeSystemError, isSystemError, UsageError } from "../process/usage-error.ts";
 import type { Io } from "../terminal/io.ts";
 import { printable } from "../terminal/printable.ts";
-import { readMarker } from "./output-markers.ts";
 
 /**
  * Returns the output folder for a run: `out` if given, else `store/<scenario>/<timestamp>`. The

@@ -1,8 +1,8 @@
 import { dirname } from "node:path";
 import * as v from "valibot";
 import { looseObjectSchema, text, texts } from "../files/file-schemas.ts";
+import { readMarker } from "../formats/output-markers.ts";
 import { createCaseMigration } from "../migrations/stored-names.ts";
-import { readMarker } from "./output-markers.ts";
 
 const originSchema = looseObjectSchema({ version: text, scenario: text, changes: texts });
 

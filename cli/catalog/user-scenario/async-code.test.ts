@@ -9,7 +9,7 @@ import { readDoc } from "../../../scenarios/engine/testing/protocol-guide.test-h
 import { cliArguments } from "../../../scripts/node-arguments.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 import { runExamples } from "../../examples.test-helper.ts";
-import { hashCode } from "../../run-store/stored-inputs.ts";
+import { hashCode } from "../../formats/stored-inputs.ts";
 
 const docs = new URL("../../../docs/", import.meta.url);
 const [page = "", convergence = ""] =

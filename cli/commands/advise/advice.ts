@@ -28,14 +28,11 @@ import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import type { WorkloadFlagValues } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
 import { shareText } from "../../../sim/parts/text/number-text.ts";
 import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
+import type { RunParameters } from "../../formats/run-types.ts";
 import { type CasePlan, isPlanned, planCases } from "../../options/workload/file-plan.ts";
 import { omitOverridden } from "../../options/workload/load-flags.ts";
 import { withRangeErrorsAsUsage, withUsageErrors } from "../../process/usage-error.ts";
-import {
-  formatRunOptions,
-  formatWorkloadArgs,
-  type RunParameters,
-} from "../../run-store/replay-command.ts";
+import { formatRunOptions, formatWorkloadArgs } from "../../run-store/replay-command.ts";
 import type { UserTable } from "../../tables/stored-table.ts";
 import { formatAdviceAnswer, formatTarget } from "./advice-answer.ts";
 

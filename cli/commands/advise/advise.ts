@@ -7,6 +7,7 @@ import { findScenario } from "../../catalog/catalog.ts";
 import { listScenarioFiles } from "../../catalog/catalog-files.ts";
 import { isDataFile } from "../../catalog/user-scenario/path.ts";
 import { readScenarioText } from "../../catalog/user-scenario/scenario-text.ts";
+import type { RunParameters } from "../../formats/run-types.ts";
 import { readTargets } from "../../options/capacity-targets.ts";
 import { parseScale } from "../../options/scale-flag.ts";
 import { type SdkFlag, sdkOption, sdkSetting } from "../../options/sdk-flag.ts";
@@ -28,7 +29,6 @@ import {
 } from "../../options/workload-input.ts";
 import { exitCode } from "../../process/exit-code.ts";
 import { UsageError } from "../../process/usage-error.ts";
-import type { RunParameters } from "../../run-store/replay-command.ts";
 import { parseRunFile } from "../../run-store/run-file.ts";
 import { displayPath, type InputFile, isFolder, readInputFile } from "../../run-store/store.ts";
 import type { Io } from "../../terminal/io.ts";

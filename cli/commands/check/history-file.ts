@@ -5,8 +5,8 @@ import { FormatError } from "../../../properties/checks/history-files/format-err
 import { isLineDelimitedQuorateHistory } from "../../../properties/checks/history-files/quorate-history.ts";
 import { listFolder } from "../../files/temp-paths.ts";
 import { readInDetectedMode } from "../../files/text-file.ts";
+import { readMarker } from "../../formats/output-markers.ts";
 import { describeSystemError, UsageError } from "../../process/usage-error.ts";
-import { readMarker } from "../../run-store/output-markers.ts";
 import { formatStoredReplay } from "../../run-store/replay-command.ts";
 import { isFromAnotherRun } from "../../run-store/run-folder.ts";
 import { displayPath, isFolder, isReplayable } from "../../run-store/store.ts";

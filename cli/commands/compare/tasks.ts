@@ -7,14 +7,14 @@ import { planTradeOffs } from "../../../scenarios/comparison/trade-offs.ts";
 import { type CasePlan, performPlan } from "../../../scenarios/engine/run.ts";
 import { skipFaultGuards } from "../../../scenarios/engine/runner/evaluate/fault-effects.ts";
 import type { CaseRun } from "../../../scenarios/engine/runner/run-case.ts";
+import { createEmptyLine, createSeedLine, type SeedLine } from "../../formats/seed-line.ts";
+import type { SweepUnit } from "../../formats/sweep-plan.ts";
 import { runTasks } from "../../parallel/run-tasks.ts";
 import type { TaskRunner } from "../../parallel/task-list.ts";
 import { OwnCrash } from "../../process/own-crash.ts";
 import { UsageError } from "../../process/usage-error.ts";
 import type { Io } from "../../terminal/io.ts";
 import { type CaseInput, createCaseRunner, listCaseTasks } from "../run/case-tasks.ts";
-import type { SweepUnit } from "../sweep/plan.ts";
-import { createEmptyLine, createSeedLine, type SeedLine } from "../sweep/seed-line.ts";
 import {
   type CompareInput,
   type CompareRequest,

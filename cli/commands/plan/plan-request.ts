@@ -19,6 +19,7 @@ import type { PlanOptions } from "../../../scenarios/capacity/plan/plan.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { optionsByPath } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
 import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
+import type { RunParameters } from "../../formats/run-types.ts";
 import { readTargets, type TargetFlags } from "../../options/capacity-targets.ts";
 import { parseScale } from "../../options/scale-flag.ts";
 import { type SdkFlag, sdkSetting } from "../../options/sdk-flag.ts";
@@ -33,11 +34,7 @@ import {
 import { type LoadFlags, readTableAndWorkload } from "../../options/workload/load-flags.ts";
 import { workloadLines } from "../../options/workload/workload-lines.ts";
 import { readWorkloadFile } from "../../options/workload-input.ts";
-import {
-  formatRunOptions,
-  type RunParameters,
-  replayCommand,
-} from "../../run-store/replay-command.ts";
+import { formatRunOptions, replayCommand } from "../../run-store/replay-command.ts";
 import type { Io } from "../../terminal/io.ts";
 import type { OutputFlags } from "../command.ts";
 import { readPrices } from "../run/price-file.ts";

@@ -2,7 +2,7 @@ import type { CaseRecording } from "../../../properties/results/run-result.ts";
 import type { RunOutput } from "../../../scenarios/engine/run.ts";
 import type { CaseFingerprint } from "../../../scenarios/engine/runner/simulate/case-fingerprint.ts";
 import type { Trace } from "../../../sim/kernel/trace/trace.ts";
-import type { StoredCase } from "../../run-store/run-file.ts";
+import type { StoredCase } from "../../formats/run-types.ts";
 
 export interface CasePair {
   readonly stored: StoredCase;

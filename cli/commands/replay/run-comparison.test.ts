@@ -5,7 +5,8 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import test, { type ExecutionContext } from "ava";
 import { createTestCli, type TestCli } from "../../commands.test-helper.ts";
-import { formatRunFile, type RunFile, type StoredCase } from "../../run-store/run-file.ts";
+import type { RunFile, StoredCase } from "../../formats/run-types.ts";
+import { formatRunFile } from "../../run-store/run-file.ts";
 import type { ReplayOutcome } from "./replay-run.ts";
 
 const released = (name: string): string =>

@@ -2,7 +2,8 @@ import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { createTestCli } from "../../commands.test-helper.ts";
-import { formatRunFile, type RunFile } from "../../run-store/run-file.ts";
+import type { RunFile } from "../../formats/run-types.ts";
+import { formatRunFile } from "../../run-store/run-file.ts";
 
 const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
 const released = (name: string) => new URL(`../../test/released/${name}`, import.meta.url);

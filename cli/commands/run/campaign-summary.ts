@@ -3,8 +3,8 @@
 import { createHash } from "node:crypto";
 import { EvidenceTotals, type SearchEvidence } from "../../../properties/outcome/evidence.ts";
 import type { Verdict } from "../../../properties/results/verdict.ts";
+import type { SeedRange } from "../../formats/run-types.ts";
 import { applyVariant } from "../../options/vary.ts";
-import type { SeedRange } from "../../run-store/replay-command.ts";
 import { formatReproCommand } from "../sweep/failure-groups.ts";
 import type { Summary } from "../sweep/summary.ts";
 import type { SweepReport } from "../sweep/sweep-output.ts";

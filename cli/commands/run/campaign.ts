@@ -1,10 +1,10 @@
 import { describeSearchEvidence } from "../../../properties/outcome/evidence.ts";
 import { verdictSymbols } from "../../../reports/summary/layout.ts";
 import { countText } from "../../../sim/parts/text/number-text.ts";
+import type { SeedRange } from "../../formats/run-types.ts";
 import { parseParallelism } from "../../options/jobs.ts";
 import { renderLogSummary } from "../../options/workload/workload-lines.ts";
 import { type ExitCode, exitCode } from "../../process/exit-code.ts";
-import type { SeedRange } from "../../run-store/replay-command.ts";
 import type { Io } from "../../terminal/io.ts";
 import { printable } from "../../terminal/printable.ts";
 import { renderStudyOutcome } from "../../terminal/study-text.ts";

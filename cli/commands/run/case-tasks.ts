@@ -14,12 +14,12 @@ import { decodeTrace, encodeTrace } from "../../../sim/kernel/trace/trace-codec.
 import { findScenario } from "../../catalog/catalog.ts";
 import { isCodeFile } from "../../catalog/user-scenario/path.ts";
 import { scratchFile } from "../../files/scratch-file.ts";
+import type { RunParameters } from "../../formats/run-types.ts";
 import { parseParallelism } from "../../options/jobs.ts";
 import { applyScenarioOptions } from "../../options/scenario-options.ts";
 import { runTasks } from "../../parallel/run-tasks.ts";
 import type { TaskList, TaskRunner, TaskThread } from "../../parallel/task-list.ts";
 import { runAndAwaitTimers } from "../../process/real-timers.ts";
-import type { RunParameters } from "../../run-store/replay-command.ts";
 import type { Io } from "../../terminal/io.ts";
 import { canCopyWorkload, type RunRequest, warnAboutUnusedJobs } from "./run-request.ts";
 import {

@@ -9,10 +9,10 @@ import type { Verdict } from "../../../properties/results/verdict.ts";
 import { worstVerdict } from "../../../properties/results/verdict.ts";
 import { claims as statements } from "../../../scenarios/catalog/claims.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
+import type { SeedRange } from "../../formats/run-types.ts";
 import type { SelectedClaim } from "../../options/claim-ids.ts";
 import type { Parallelism } from "../../options/jobs.ts";
 import { runTasks } from "../../parallel/run-tasks.ts";
-import type { SeedRange } from "../../run-store/replay-command.ts";
 import { displayPath } from "../../run-store/store.ts";
 import type { Io } from "../../terminal/io.ts";
 import {

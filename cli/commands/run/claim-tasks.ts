@@ -2,9 +2,9 @@
 
 import type { RunResult } from "../../../properties/results/run-result.ts";
 import { findScenario } from "../../catalog/catalog.ts";
+import type { SeedRange } from "../../formats/run-types.ts";
 import { applyScenarioOptions } from "../../options/scenario-options.ts";
 import type { TaskList, TaskRunner } from "../../parallel/task-list.ts";
-import type { SeedRange } from "../../run-store/replay-command.ts";
 import type { Io } from "../../terminal/io.ts";
 import type { RunRequest } from "./run-request.ts";
 import { runSeed } from "./run-seed.ts";

@@ -12,7 +12,8 @@ import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { copyScenarioFile } from "../../../scenarios/scenario-file/copy.ts";
 import { parseScenarioFile } from "../../../scenarios/scenario-file/scenario-file.ts";
 import { writeSeed } from "../../../scenarios/scenario-file/write-seed.ts";
-import { type RunParameters, replayCommand } from "../../run-store/replay-command.ts";
+import type { RunParameters } from "../../formats/run-types.ts";
+import { replayCommand } from "../../run-store/replay-command.ts";
 import { writeSameRun } from "./same-run-file.ts";
 
 type Changes = RunParameters["changes"];

@@ -8,6 +8,7 @@ import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
 import { toFileNamePart } from "../../catalog/user-scenario/path.ts";
 import { relativeUrl } from "../../files/folders.ts";
+import type { RunParameters } from "../../formats/run-types.ts";
 import { listTargetArgs } from "../../options/capacity-targets.ts";
 import { listMetricNames, rejectUnknownMetrics } from "../../options/metric-names.ts";
 import { type ExitCode, exitCode } from "../../process/exit-code.ts";
@@ -18,7 +19,7 @@ import {
   removeIfEmpty,
   reserveFolder,
 } from "../../run-store/output-folder.ts";
-import { formatRunOptions, type RunParameters } from "../../run-store/replay-command.ts";
+import { formatRunOptions } from "../../run-store/replay-command.ts";
 import { noteOutdatedOverview } from "../../run-store/run-folder.ts";
 import { choosePage } from "../../run-store/single-page.ts";
 import { chooseFolder, displayPath, linkLatest } from "../../run-store/store.ts";

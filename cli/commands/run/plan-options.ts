@@ -1,7 +1,7 @@
 import type { RegionalPrices } from "../../../properties/results/bills.ts";
 import type { PlanOptions } from "../../../scenarios/capacity/plan/plan.ts";
+import type { RunParameters } from "../../formats/run-types.ts";
 import type { MetricsInput, WorkloadInput } from "../../options/workload-input.ts";
-import type { RunParameters } from "../../run-store/replay-command.ts";
 
 interface PlannedRun {
   readonly parameters: RunParameters;

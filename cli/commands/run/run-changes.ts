@@ -2,9 +2,9 @@ import type { RunChange } from "../../../properties/results/run-result.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { formatDuration } from "../../../sim/parts/text/duration-text.ts";
+import type { RunParameters } from "../../formats/run-types.ts";
 import { parseLength } from "../../options/scenario-options.ts";
 import { describeUserTable } from "../../options/workload/user-table.ts";
-import type { RunParameters } from "../../run-store/replay-command.ts";
 import { formatWorkloadArgs } from "../../run-store/replay-command.ts";
 
 export const describeExtension = ({ extension }: Scenario): readonly RunChange[] =>

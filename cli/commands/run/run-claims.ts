@@ -1,12 +1,12 @@
 import { basename, dirname, join } from "node:path";
 import { type Field, labelFirst } from "../../../reports/summary/layout.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
+import type { SeedRange } from "../../formats/run-types.ts";
 import { readClaimIds, type SelectedClaim } from "../../options/claim-ids.ts";
 import { parseParallelism } from "../../options/jobs.ts";
 import { parseSeedRange } from "../../options/seed.ts";
 import { type ExitCode, exitCode } from "../../process/exit-code.ts";
 import { formatVersion, readVersion, readVersionFields } from "../../process/version.ts";
-import type { SeedRange } from "../../run-store/replay-command.ts";
 import { notePageInFolder } from "../../run-store/store.ts";
 import type { Io } from "../../terminal/io.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";

@@ -5,6 +5,7 @@ import { renderReport } from "../../../reports/page.ts";
 import type { RunOutput } from "../../../scenarios/engine/run.ts";
 import { withFileSeed } from "../../../scenarios/scenario-file/write-seed.ts";
 import { runActivity } from "../../../sim/kernel/activity.ts";
+import { collectInputs, listInputPaths, listNeededFiles } from "../../formats/stored-inputs.ts";
 import { readVersionFields } from "../../process/version.ts";
 import { createReportOnlyArtifacts, createRunArtifacts } from "../../run-store/artifacts.ts";
 import { chooseTempFolder, type StagedFolder, stageFiles } from "../../run-store/output-folder.ts";
@@ -14,7 +15,6 @@ import { chooseRunFolder, commitRunFolder, listRunFileNames } from "../../run-st
 import { createRunFile } from "../../run-store/run-record.ts";
 import { writePage } from "../../run-store/single-page.ts";
 import { linkLatest } from "../../run-store/store.ts";
-import { collectInputs, listInputPaths, listNeededFiles } from "../../run-store/stored-inputs.ts";
 import type { Io } from "../../terminal/io.ts";
 import { updateStoreIndex } from "../stored/store-index.ts";
 import type { RunRequest } from "./run-request.ts";

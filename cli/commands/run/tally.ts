@@ -1,7 +1,7 @@
 /** Counts the verdicts of each check over many seeds of one scenario. */
 
-import type { PropertyResult } from "../../../properties/results/run-result.ts";
 import type { Verdict } from "../../../properties/results/verdict.ts";
+import type { CaseVerdicts } from "../../formats/seed-line.ts";
 
 /** The counts for one property of one case over all seeds. */
 export interface TallyRow {
@@ -12,11 +12,6 @@ export interface TallyRow {
   readonly holds: number;
   readonly broken: number;
   readonly unknown: number;
-}
-
-export interface CaseVerdicts {
-  readonly name: string;
-  readonly properties: readonly Pick<PropertyResult, "name" | "expected" | "verdict">[];
 }
 
 export class Tally {

@@ -12,10 +12,10 @@ import {
   text,
   texts,
 } from "../../files/file-schemas.ts";
+import { storedInputsSchema } from "../../formats/stored-inputs.ts";
 import { migrateShrunkFile } from "../../migrations/run-files.ts";
 import { UsageError } from "../../process/usage-error.ts";
 import { readVersion } from "../../process/version.ts";
-import { storedInputsSchema } from "../../run-store/stored-inputs.ts";
 import { userTableSchema } from "../../tables/stored-table.ts";
 import type { FaultLine, ScenarioFile } from "./scenario-file.ts";
 import { operation, pinnedDraw, tenant, zone } from "./script-schemas.ts";

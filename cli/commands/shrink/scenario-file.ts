@@ -20,11 +20,11 @@ import { describeFault } from "../../../sim/faults/schedule.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { toFileNamePart } from "../../catalog/user-scenario/path.ts";
 import { assertFileWritable } from "../../files/check-writable.ts";
+import type { StoredInputs } from "../../formats/stored-inputs.ts";
 import { describeSystemError, UsageError } from "../../process/usage-error.ts";
 import { readVersion } from "../../process/version.ts";
 import { replaceOutputFile } from "../../run-store/existing-files.ts";
 import { displayPath } from "../../run-store/store.ts";
-import type { StoredInputs } from "../../run-store/stored-inputs.ts";
 import type { UserTable } from "../../tables/stored-table.ts";
 import type { Io } from "../../terminal/io.ts";
 

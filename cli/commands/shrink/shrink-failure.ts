@@ -5,10 +5,10 @@ import { describeScript } from "../../../scenarios/engine/shrinking/script-text.
 import { shrink } from "../../../scenarios/engine/shrinking/shrink.ts";
 import { describeTimeline } from "../../../scenarios/engine/shrinking/timeline.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
+import { getFileInputs } from "../../formats/stored-inputs.ts";
+import type { SharedOptions } from "../../formats/sweep-plan.ts";
 import { applyScenarioOptions } from "../../options/scenario-options.ts";
-import { getFileInputs } from "../../run-store/stored-inputs.ts";
 import { printable } from "../../terminal/printable.ts";
-import type { SharedOptions } from "../sweep/plan.ts";
 import { findCaseByName } from "./replay-scenario.ts";
 import { createScenarioFile, type ScenarioFile, toScript } from "./scenario-file.ts";
 

@@ -9,6 +9,7 @@ import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { findScenario, previewFile } from "../../catalog/catalog.ts";
 import { type SystemFlag, withSystemSuffix } from "../../catalog/system-suffix.ts";
 import { isCodeFile } from "../../catalog/user-scenario/path.ts";
+import type { Failure, SeedLine } from "../../formats/seed-line.ts";
 import { getLoadOptions } from "../../options/parameter-flag.ts";
 import { applyScenarioOptions } from "../../options/scenario-options.ts";
 import { sdkOption } from "../../options/sdk-flag.ts";
@@ -45,7 +46,6 @@ import {
 } from "../replay/stored-version.ts";
 import { formatUnitReplay } from "../sweep/failure-groups.ts";
 import { runUnit, type WorkerTask } from "../sweep/run-unit.ts";
-import type { Failure, SeedLine } from "../sweep/seed-line.ts";
 import { shrinkOn } from "../sweep/shrink-unit.ts";
 import { readSharedOptions, type SharedFlags } from "../sweep/sweep-request.ts";
 import {

@@ -1,5 +1,5 @@
 import test from "ava";
-import type { SeedLine } from "./seed-line.ts";
+import type { SeedLine } from "../../formats/seed-line.ts";
 import { summarizeSweep } from "./summary.ts";
 
 /** Summarizes a search whose first run is unknown because of the given check. */

@@ -9,10 +9,10 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { countFeatures, extractMarks } from "../../../properties/coverage/features.ts";
 import type { Coverage } from "../../../reports/sweep/coverage-summary.ts";
+import type { SeedLine } from "../../formats/seed-line.ts";
 import { keepNewFeatures } from "./finished-runs.ts";
 import { listProgramFiles } from "./program-hash.ts";
 import { sortInPlanOrder } from "./results-file.ts";
-import type { SeedLine } from "./seed-line.ts";
 
 const markCallPattern =
   /\.mark\(\s*(?:"([^"]+)"|[^;"]*(?:"[^"]+"[^;"]*)?\? "([^"]+)" : "([^"]+)")/g;

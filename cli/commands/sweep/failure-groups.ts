@@ -3,13 +3,13 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Variant } from "../../../properties/results/study-result.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
+import type { Failure, SeedLine } from "../../formats/seed-line.ts";
+import type { SweepPlan, SweepUnit } from "../../formats/sweep-plan.ts";
 import { applyVariant } from "../../options/vary.ts";
 import { formatSearchCommand, replayCommand } from "../../run-store/replay-command.ts";
 import type { ScenarioFile } from "../shrink/scenario-file.ts";
 import { formatCellReplay } from "./matrix-output.ts";
-import type { SweepPlan, SweepUnit } from "./plan.ts";
 import { compare, sortInPlanOrder } from "./results-file.ts";
-import type { Failure, SeedLine } from "./seed-line.ts";
 
 export interface FailureGroup {
   readonly kind: "broken" | "unknown" | "crash";

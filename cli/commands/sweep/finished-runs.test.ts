@@ -1,7 +1,7 @@
 import test from "ava";
+import { createCrashLine, type SeedLine } from "../../formats/seed-line.ts";
 import { keepNewFeatures, trackFinishedRuns } from "./finished-runs.ts";
 import { createStopFinder } from "./scheduler.ts";
-import { createCrashLine, type SeedLine } from "./seed-line.ts";
 
 const units = Array.from({ length: 6 }, (_, index) => ({ scenario: "s", seed: index + 1 }));
 const reached = ["a", "ab", "b", "abc", "", "c"];

@@ -4,8 +4,8 @@
  * immediately, so that thousands of runs do not store the same names.
  */
 
-import { isBefore, type SweepUnit, type UnitList, unitName } from "./plan.ts";
-import { compactLine, type SeedLine } from "./seed-line.ts";
+import { compactLine, type SeedLine } from "../../formats/seed-line.ts";
+import { isBefore, type SweepUnit, type UnitList, unitName } from "../../formats/sweep-plan.ts";
 
 export interface FinishedRuns {
   /** Records a result and returns it with the already reached features removed. */

@@ -2,8 +2,8 @@ import { appendFileSync, existsSync, mkdtempSync, readFileSync, rmSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
+import { createCrashLine } from "../../formats/seed-line.ts";
 import { openJournal } from "./journal.ts";
-import { createCrashLine } from "./seed-line.ts";
 
 function place(t: ExecutionContext): string {
   const directory = mkdtempSync(join(tmpdir(), "quorate-journal-"));

@@ -14,10 +14,10 @@ import {
 } from "node:fs";
 import type { Verdict } from "../../../properties/results/verdict.ts";
 import { isObject, type JsonObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
+import { parseLine, type SeedLine } from "../../formats/seed-line.ts";
 import { withReleaseCommit } from "../../migrations/releases.ts";
 import { UsageError } from "../../process/usage-error.ts";
 import type { StoredVersion } from "../../process/version.ts";
-import { parseLine, type SeedLine } from "./seed-line.ts";
 
 /**
  * Versions differ in their checks and models. A run of another version could therefore be a false

@@ -11,11 +11,11 @@ import type { Scorecard } from "../../../properties/outcome/scorecard.ts";
 import type { Study } from "../../../properties/results/study-result.ts";
 import { createMatrixLayout } from "../../../reports/summary/matrix-layout.ts";
 import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
+import type { SweepPlan } from "../../formats/sweep-plan.ts";
 import { formatRunOptions } from "../../run-store/replay-command.ts";
 import { formatParsedTable } from "../../tables/stored-table.ts";
 import type { TextLayout } from "../../terminal/layout.ts";
 import { blank } from "../../terminal/terminal.ts";
-import type { SweepPlan } from "./plan.ts";
 
 export const formatCellReplay = (
   { file, seed }: Pick<MatrixCell, "file" | "seed">,

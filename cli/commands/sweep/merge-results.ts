@@ -1,14 +1,14 @@
+import type { SeedLine } from "../../formats/seed-line.ts";
+import { countPlannedRuns, type SweepPlan, unitName } from "../../formats/sweep-plan.ts";
 import { UsageError } from "../../process/usage-error.ts";
 import { formatStoredVersion } from "../../process/version.ts";
 import { keepNewFeatures } from "./finished-runs.ts";
-import { countPlannedRuns, type SweepPlan, unitName } from "./plan.ts";
 import {
   type ResultsHeader,
   type SweepResults,
   sortByScenarioAndSeed,
   sortInPlanOrder,
 } from "./results-file.ts";
-import type { SeedLine } from "./seed-line.ts";
 
 export interface NamedResults extends SweepResults {
   /** The file name, for error messages. */

@@ -16,6 +16,8 @@ import {
   text,
 } from "../../files/file-schemas.ts";
 import { readTextChunks } from "../../files/text-file.ts";
+import { parseLine, type SeedLine, uncheckedSchema } from "../../formats/seed-line.ts";
+import { comparePoints, type SweepPlan } from "../../formats/sweep-plan.ts";
 import { migrateSweepDefaults } from "../../migrations/sweep-defaults.ts";
 import { migrateSweepHeader, migrateSweepResults } from "../../migrations/sweep-results.ts";
 import { describeSystemError, UsageError } from "../../process/usage-error.ts";
@@ -23,8 +25,6 @@ import { readVersionFields } from "../../process/version.ts";
 import { runOptionSchemas } from "../../run-store/run-file.ts";
 import { displayPath } from "../../run-store/store.ts";
 import type { Io } from "../../terminal/io.ts";
-import { comparePoints, type SweepPlan } from "./plan.ts";
-import { parseLine, type SeedLine, uncheckedSchema } from "./seed-line.ts";
 
 /** The first line of the file. */
 export interface ResultsHeader extends SweepPlan {

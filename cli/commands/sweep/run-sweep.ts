@@ -1,6 +1,7 @@
 import { basename } from "node:path";
 import { probePlacements } from "../../../scenarios/engine/placement.ts";
 import { countText } from "../../../sim/parts/text/number-text.ts";
+import { countPlannedRuns, type SweepPlan } from "../../formats/sweep-plan.ts";
 import { watchInterruption } from "../../process/interruption.ts";
 import { UsageError } from "../../process/usage-error.ts";
 import { choosePage, writePage } from "../../run-store/single-page.ts";
@@ -9,7 +10,6 @@ import { printable, printableJson } from "../../terminal/printable.ts";
 import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
 import { updateStoreIndex } from "../stored/store-index.ts";
 import { formatReproCommand } from "./failure-groups.ts";
-import { countPlannedRuns, type SweepPlan } from "./plan.ts";
 import { openRedisWorkers } from "./redis/redis-workers.ts";
 import { createResultsHeader } from "./results-file.ts";
 import { type SweepListener, scheduleRuns } from "./scheduler.ts";

@@ -4,9 +4,9 @@ import { runScenario } from "../../../scenarios/engine/run.ts";
 import { holds } from "../../../scenarios/engine/scenario.ts";
 import { databaseNames } from "../../../scenarios/systems/registry/databases.ts";
 import { findScenario } from "../../catalog/catalog.ts";
+import { createSeedLine } from "../../formats/seed-line.ts";
 import { loadSystemBugs } from "../bugs/bug-catalogs.ts";
 import { runUnit } from "./run-unit.ts";
-import { createSeedLine } from "./seed-line.ts";
 
 const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
 

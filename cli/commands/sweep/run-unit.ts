@@ -12,15 +12,15 @@ import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { describeUserCodeError } from "../../catalog/user-scenario/user-code-error.ts";
 import { scratchFile } from "../../files/scratch-file.ts";
+import { createCrashLine, createSeedLine, type SeedLine } from "../../formats/seed-line.ts";
+import type { StoredInputs } from "../../formats/stored-inputs.ts";
+import type { SweepPlan, SweepUnit } from "../../formats/sweep-plan.ts";
 import { applyScenarioOptions, type ScenarioOptions } from "../../options/scenario-options.ts";
 import { applyVariant } from "../../options/vary.ts";
 import { OwnCrash } from "../../process/own-crash.ts";
 import { runAndAwaitTimers } from "../../process/real-timers.ts";
 import { UsageError } from "../../process/usage-error.ts";
-import type { StoredInputs } from "../../run-store/stored-inputs.ts";
 import { formatUnitReplay } from "./failure-groups.ts";
-import type { SweepPlan, SweepUnit } from "./plan.ts";
-import { createCrashLine, createSeedLine, type SeedLine } from "./seed-line.ts";
 
 /** One run of a sweep, with the options specific to that run. */
 export interface RunOrder extends SweepUnit {

@@ -1,14 +1,19 @@
 import { createCoverageGuide } from "../../../scenarios/engine/guided-search/guide.ts";
 import { countOf, countText, plainText } from "../../../sim/parts/text/number-text.ts";
+import { compactLine, type SeedLine } from "../../formats/seed-line.ts";
+import {
+  isBefore,
+  listPlanUnits,
+  type SweepUnit,
+  type UnitList,
+} from "../../formats/sweep-plan.ts";
 import { formatStoredVersion } from "../../process/version.ts";
 import type { Io } from "../../terminal/io.ts";
 import { printable } from "../../terminal/printable.ts";
 import { formatTimeLeft } from "../../terminal/progress-text.ts";
 import { type FinishedRuns, trackFinishedRuns } from "./finished-runs.ts";
 import { identifyRun, type Journal, type VersionProgress } from "./journal.ts";
-import { isBefore, listPlanUnits, type SweepUnit, type UnitList } from "./plan.ts";
 import type { RunOrder } from "./run-unit.ts";
-import { compactLine, type SeedLine } from "./seed-line.ts";
 import type { ScheduledSweep } from "./sweep-request.ts";
 import type { SweepCallbacks, SweepWorkers } from "./sweep-workers.ts";
 

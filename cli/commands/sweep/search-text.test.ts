@@ -3,10 +3,10 @@ import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { consumer } from "../../../scenarios/engine/testing/consumer.test-helper.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
+import { createEmptyLine, type SeedLine } from "../../formats/seed-line.ts";
 import { getOpenText } from "../../test/file-fuzzer/page-oracle.test-helper.ts";
 import { protocolTemplate } from "../new/protocol-template.ts";
 import { createSearchAnswer, listFailedChecks, type SearchResults } from "./search-text.ts";
-import { createEmptyLine, type SeedLine } from "./seed-line.ts";
 import { summarizeSweep } from "./summary.ts";
 import { listCheckNotes, renderFailureRate } from "./terminal-output.ts";
 

@@ -8,14 +8,14 @@ import { fuzzPrefix } from "../../../scenarios/engine/fuzz/prefix.ts";
 import { formatValues } from "../../../scenarios/engine/overrides/variants.ts";
 import { groupBy } from "../../../sim/parts/collections/group-by.ts";
 import { countOf, instantText } from "../../../sim/parts/text/number-text.ts";
+import type { SeedLine } from "../../formats/seed-line.ts";
+import type { SweepPlan } from "../../formats/sweep-plan.ts";
 import { formatStoredReplay } from "../../run-store/replay-command.ts";
 import { displayPath } from "../../run-store/store.ts";
 import type { Io } from "../../terminal/io.ts";
 import type { TextLayout } from "../../terminal/layout.ts";
 import { printable } from "../../terminal/printable.ts";
 import { type FailureGroup, groupId, type ShrunkGroup } from "./failure-groups.ts";
-import type { SweepPlan } from "./plan.ts";
-import type { SeedLine } from "./seed-line.ts";
 import type { Summary } from "./summary.ts";
 
 export interface SearchResults {

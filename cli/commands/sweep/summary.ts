@@ -11,13 +11,18 @@ import type { Coverage } from "../../../reports/sweep/coverage-summary.ts";
 import { decideSearch, type SearchVerdict } from "../../../scenarios/engine/search-verdict.ts";
 import { groupBy } from "../../../sim/parts/collections/group-by.ts";
 import { countOf, countText } from "../../../sim/parts/text/number-text.ts";
+import type { CaseProperty, SeedLine } from "../../formats/seed-line.ts";
+import {
+  countPlannedRuns,
+  listPlanUnits,
+  listPlanVariants,
+  type SweepPlan,
+} from "../../formats/sweep-plan.ts";
 import { type ExitCode, exitCode } from "../../process/exit-code.ts";
 import { estimateFailureRate, type FailureRateInterval } from "../../terminal/failure-rate.ts";
 import { computeCoverage } from "./coverage.ts";
 import { type FailureGroup, groupFailures } from "./failure-groups.ts";
-import { countPlannedRuns, listPlanUnits, listPlanVariants, type SweepPlan } from "./plan.ts";
 import { sortInPlanOrder } from "./results-file.ts";
-import type { CaseProperty, SeedLine } from "./seed-line.ts";
 
 /** The contents of `quorate sweep --json` and `summary.json`. */
 export interface Summary extends Partial<Pick<Study, "outcome" | "points">> {

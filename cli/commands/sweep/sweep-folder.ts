@@ -11,6 +11,9 @@ import { filePath, isDataFile, isFile, toFileNamePart } from "../../catalog/user
 import { isLockFile } from "../../files/folder-lock.ts";
 import { listSubfolders, readQuorateJson, relativeUrl, tryReadFile } from "../../files/folders.ts";
 import { clearLeftovers } from "../../files/temp-paths.ts";
+import { readSweepHeader } from "../../formats/output-markers.ts";
+import { listInputPaths } from "../../formats/stored-inputs.ts";
+import { planName, type SweepPlan } from "../../formats/sweep-plan.ts";
 import { UsageError } from "../../process/usage-error.ts";
 import { describeObstacle, writeNote } from "../../run-store/existing-files.ts";
 import {
@@ -19,7 +22,6 @@ import {
   reserveFolder,
   writeOutput,
 } from "../../run-store/output-folder.ts";
-import { readSweepHeader } from "../../run-store/output-markers.ts";
 import type { OutputOwner } from "../../run-store/output-record.ts";
 import {
   checkFolder,
@@ -27,13 +29,11 @@ import {
   notePageInFolder,
   withFolderWriteError,
 } from "../../run-store/store.ts";
-import { listInputPaths } from "../../run-store/stored-inputs.ts";
 import type { Io } from "../../terminal/io.ts";
 import { printable } from "../../terminal/printable.ts";
 import { isScenarioFile, parseScenarioFile } from "../shrink/read-scenario-file.ts";
 import { isJournal, type Journal, openJournal } from "./journal.ts";
 import { createCellFiles, listCellNames, nameCasesByColumn } from "./matrix-output.ts";
-import { planName, type SweepPlan } from "./plan.ts";
 import { hashProgram, hashScenarioInputs } from "./program-hash.ts";
 import {
   createResultsHeader,

@@ -4,10 +4,10 @@ import test from "ava";
 import type { StudyPoint } from "../../../properties/results/study-result.ts";
 import type { StudyData } from "../../../reports/study/study-protocol.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
+import { createEmptyLine, type SeedLine } from "../../formats/seed-line.ts";
+import { listPlanUnits, type SweepPlan } from "../../formats/sweep-plan.ts";
 import { getOpenText } from "../../test/file-fuzzer/page-oracle.test-helper.ts";
-import { listPlanUnits, type SweepPlan } from "./plan.ts";
 import { createResultsHeader } from "./results-file.ts";
-import { createEmptyLine, type SeedLine } from "./seed-line.ts";
 import { renderSinglePage } from "./sweep-page.ts";
 
 const file = `systems: [dynamodb]

@@ -19,8 +19,10 @@ import type {
 } from "../../../reports/sweep/sweep-view.ts";
 import { formatValues } from "../../../scenarios/engine/overrides/variants.ts";
 import { formatScriptOperation } from "../../../scenarios/engine/shrinking/operation-text.ts";
+import type { SeedLine } from "../../formats/seed-line.ts";
+import { listInputPaths } from "../../formats/stored-inputs.ts";
+import { listPlanVariants, type SweepPlan } from "../../formats/sweep-plan.ts";
 import { formatStoredReplay, formatSweepCommand } from "../../run-store/replay-command.ts";
-import { listInputPaths } from "../../run-store/stored-inputs.ts";
 import type { ScenarioFile } from "../shrink/scenario-file.ts";
 import {
   type FailureGroup,
@@ -30,7 +32,6 @@ import {
   listRunFailures,
 } from "./failure-groups.ts";
 import { createCellFiles } from "./matrix-output.ts";
-import { listPlanVariants, type SweepPlan } from "./plan.ts";
 import { type SweepResults, sortInPlanOrder } from "./results-file.ts";
 import {
   formatFailureHeading,
@@ -38,7 +39,6 @@ import {
   listFailedChecks,
   type SearchResults,
 } from "./search-text.ts";
-import type { SeedLine } from "./seed-line.ts";
 import { summarizeSweep } from "./summary.ts";
 import { createReplayFormatter } from "./sweep-study.ts";
 import {

@@ -1,6 +1,7 @@
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { formatDuration, parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import { isDataFile, isFile } from "../../catalog/user-scenario/path.ts";
+import { parseShard, type SharedOptions, type SweepPlan } from "../../formats/sweep-plan.ts";
 import { type FaultFlags, readFaultFlags } from "../../options/fault-flags.ts";
 import { type Parallelism, parseJobs } from "../../options/jobs.ts";
 import { applyScenarioOptions, parseLength } from "../../options/scenario-options.ts";
@@ -14,7 +15,6 @@ import { UsageError } from "../../process/usage-error.ts";
 import type { Io } from "../../terminal/io.ts";
 import type { OutputFlags } from "../command.ts";
 import { parseDepth, parseLimit } from "../run/run-request.ts";
-import { parseShard, type SharedOptions, type SweepPlan } from "./plan.ts";
 import { parseRedisUrl, type RedisAddress } from "./redis/address.ts";
 import type { SweepInputs } from "./run-unit.ts";
 

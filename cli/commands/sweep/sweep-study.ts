@@ -4,6 +4,8 @@ import type { FaultMatrix } from "../../../properties/fault-matrix/matrix-types.
 import { resolveName } from "../../../properties/results/check-aliases.ts";
 import type { FormatReplay, Study } from "../../../properties/results/study-result.ts";
 import { StudyCollector } from "../../../properties/study/collector.ts";
+import type { SeedLine } from "../../formats/seed-line.ts";
+import type { SweepPlan } from "../../formats/sweep-plan.ts";
 import { rejectUnknownMetrics } from "../../options/metric-names.ts";
 import type { Io } from "../../terminal/io.ts";
 import type { TextLayout } from "../../terminal/layout.ts";
@@ -11,8 +13,6 @@ import { printable } from "../../terminal/printable.ts";
 import { createStudyText } from "../../terminal/study-text.ts";
 import { formatReproCommand } from "./failure-groups.ts";
 import { createMatrixText } from "./matrix-output.ts";
-import type { SweepPlan } from "./plan.ts";
-import type { SeedLine } from "./seed-line.ts";
 
 /** Returns undefined if no line has samples. */
 export function collectStudy(plan: SweepPlan, lines: readonly SeedLine[]): Study | undefined {

@@ -1,10 +1,10 @@
+import type { SeedLine } from "../../formats/seed-line.ts";
+import type { SweepUnit } from "../../formats/sweep-plan.ts";
 import type { Parallelism } from "../../options/jobs.ts";
 import { openPool } from "../../parallel/pool.ts";
 import { runTasks, type TaskIo } from "../../parallel/run-tasks.ts";
 import type { ScenarioFile } from "../shrink/scenario-file.ts";
-import type { SweepUnit } from "./plan.ts";
 import { createUnitRunner, type RunOrder, type SweepInputs } from "./run-unit.ts";
-import type { SeedLine } from "./seed-line.ts";
 import type { ShrinkOrder } from "./shrink-unit.ts";
 import { shrinkOn } from "./shrink-unit.ts";
 

@@ -11,13 +11,13 @@ import { type LabeledLine, toNote } from "../../../reports/summary/layout.ts";
 import { describeCoverage } from "../../../reports/sweep/coverage-summary.ts";
 import { groupBy } from "../../../sim/parts/collections/group-by.ts";
 import { countOf, countText } from "../../../sim/parts/text/number-text.ts";
+import type { SeedLine } from "../../formats/seed-line.ts";
 import { describeFailureRate, formatFailureRate } from "../../terminal/failure-rate.ts";
 import type { TextLayout } from "../../terminal/layout.ts";
 import { printable } from "../../terminal/printable.ts";
 import { type Paint, renderFields, table } from "../../terminal/terminal.ts";
 import { groupId, listRunFailures } from "./failure-groups.ts";
 import { isSearchPlan, listFailedChecks, type SearchResults } from "./search-text.ts";
-import type { SeedLine } from "./seed-line.ts";
 
 const maxPrintedGroups = 20;
 

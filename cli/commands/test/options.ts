@@ -8,11 +8,12 @@ import type { ParameterValues } from "../../../scenarios/inputs/tables/parameter
 import { type Duration, toMs } from "../../../sim/kernel/time.ts";
 import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
+import type { SeedRange } from "../../formats/run-types.ts";
 import { type ParameterFlag, parseParameters } from "../../options/parameter-flag.ts";
 import { parsePort } from "../../options/port.ts";
 import { chooseSeed, parseSeedRange } from "../../options/seed.ts";
 import { UsageError } from "../../process/usage-error.ts";
-import { formatParameterArgs, type SeedRange } from "../../run-store/replay-command.ts";
+import { formatParameterArgs } from "../../run-store/replay-command.ts";
 import { readTableShapes, reduceShapeParameters } from "../../tables/read-table.ts";
 import type { Io } from "../../terminal/io.ts";
 import type { Timing, TimingPlan } from "./run-timing.ts";

@@ -12,7 +12,7 @@ import type { SeedRun } from "../../../aws/calls/seed-search.ts";
 import type { Pauses, Sleeps } from "../../../aws/http/client-sleeps.ts";
 import type { ServedCalls, TestServerOptions } from "../../../aws/http/test-server.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
-import type { SeedRange } from "../../run-store/replay-command.ts";
+import type { SeedRange } from "../../formats/run-types.ts";
 
 export type Timing = Pick<
   TestServerOptions,

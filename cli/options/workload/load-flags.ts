@@ -6,8 +6,8 @@ import {
   toFlagName,
   type WorkloadFlagValues,
 } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
+import type { RunFile } from "../../formats/run-types.ts";
 import { UsageError } from "../../process/usage-error.ts";
-import type { RunFile } from "../../run-store/run-file.ts";
 import { readUserTable } from "../../tables/read-table.ts";
 import type { Io } from "../../terminal/io.ts";
 import {

@@ -1,8 +1,8 @@
 import { formatTableLines } from "../../../scenarios/inputs/tables/table-text.ts";
 import { applyTableOverrides } from "../../../scenarios/inputs/workload/table-overrides.ts";
 import { parseWorkloadFlags } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
+import type { RunFile } from "../../formats/run-types.ts";
 import { withUsageErrors } from "../../process/usage-error.ts";
-import type { RunFile } from "../../run-store/run-file.ts";
 
 /**
  * Describes the table from `--table` after applying the table flags in `load`. Returns no lines if

@@ -8,7 +8,7 @@ import type { Scorecard } from "../../../properties/outcome/scorecard.ts";
 import type { ComparedSystem } from "../../../properties/results/comparison.ts";
 import type { StudyPoint } from "../../../properties/results/study-result.ts";
 import { createScorecard } from "../../../reports/comparison/scorecard.ts";
-import type { SeedLine } from "../../commands/sweep/seed-line.ts";
+import type { SeedLine } from "../../formats/seed-line.ts";
 import type { CaseRun, Complaints, FileRun } from "./file-run.test-helper.ts";
 
 export async function* checkSameVerdict(run: FileRun): Complaints {

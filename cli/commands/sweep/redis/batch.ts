@@ -3,8 +3,8 @@
  * job.
  */
 
+import type { SeedLine } from "../../../formats/seed-line.ts";
 import type { RunOrder, SweepInputs } from "../run-unit.ts";
-import type { SeedLine } from "../seed-line.ts";
 
 export interface Batch extends Pick<SweepInputs, "sharedOptions" | "texts"> {
   /** The session ID of the sweep that the batch belongs to. */

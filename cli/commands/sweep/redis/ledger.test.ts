@@ -1,6 +1,6 @@
 import test from "ava";
-import type { SweepUnit } from "../plan.ts";
-import { createCrashLine, type SeedLine } from "../seed-line.ts";
+import { createCrashLine, type SeedLine } from "../../../formats/seed-line.ts";
+import type { SweepUnit } from "../../../formats/sweep-plan.ts";
 import type { BatchStatus, BatchStatuses } from "./exchange.ts";
 import { createLedger } from "./ledger.ts";
 

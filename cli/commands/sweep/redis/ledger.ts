@@ -1,4 +1,4 @@
-import { unitName } from "../plan.ts";
+import { unitName } from "../../../formats/sweep-plan.ts";
 import type { RunOrder } from "../run-unit.ts";
 import type { SweepCallbacks } from "../sweep-workers.ts";
 import { type Batch, BatchSizer } from "./batch.ts";

@@ -1,10 +1,10 @@
 import { randomUUID } from "node:crypto";
 import { isDataFile } from "../../../catalog/user-scenario/path.ts";
+import type { SweepPlan } from "../../../formats/sweep-plan.ts";
 import { UsageError } from "../../../process/usage-error.ts";
 import { formatVersion, readVersion } from "../../../process/version.ts";
 import type { Io } from "../../../terminal/io.ts";
 import { printable } from "../../../terminal/printable.ts";
-import type { SweepPlan } from "../plan.ts";
 import { getScenarioInputs, hashProgram } from "../program-hash.ts";
 import { openLocalWorkers, type SweepWorkers } from "../sweep-workers.ts";
 import { formatRedisAddress, type RedisAddress } from "./address.ts";

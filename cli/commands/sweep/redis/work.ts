@@ -1,12 +1,12 @@
 import { setTimeout as wait } from "node:timers/promises";
 import type { Worker } from "bullmq";
 import type { Redis } from "ioredis";
+import type { SeedLine } from "../../../formats/seed-line.ts";
 import { openPool, type ThreadPool } from "../../../parallel/pool.ts";
 import { formatVersion, readVersion } from "../../../process/version.ts";
 import type { Io } from "../../../terminal/io.ts";
 import { hashProgram } from "../program-hash.ts";
 import type { WorkerTask } from "../run-unit.ts";
-import type { SeedLine } from "../seed-line.ts";
 import { type Batch, type BatchResults, prefix } from "./batch.ts";
 import { listOpenSweeps, type OpenSweep } from "./open-sweeps.ts";
 

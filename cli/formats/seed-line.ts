@@ -1,20 +1,16 @@
 /** The result of one run of a sweep, stored as one line of the journal and of the results file. */
 
 import * as v from "valibot";
-import type { CellRun } from "../../../properties/fault-matrix/matrix-types.ts";
-import { seedEvidence } from "../../../properties/outcome/evidence.ts";
-import type { Comparison } from "../../../properties/results/comparison.ts";
-import { getCheckLabel } from "../../../properties/results/lead.ts";
-import type {
-  CaseResult,
-  PropertyResult,
-  RunResult,
-} from "../../../properties/results/run-result.ts";
-import type { CaseSample, SeedEvidence } from "../../../properties/results/study-result.ts";
-import type { Verdict } from "../../../properties/results/verdict.ts";
-import { skipCauses } from "../../../properties/results/verdict.ts";
-import { seedVerdict } from "../../../scenarios/engine/search-verdict.ts";
-import type { FaultSpec } from "../../../sim/faults/schedule.ts";
+import type { CellRun } from "../../properties/fault-matrix/matrix-types.ts";
+import { seedEvidence } from "../../properties/outcome/evidence.ts";
+import type { Comparison } from "../../properties/results/comparison.ts";
+import { getCheckLabel } from "../../properties/results/lead.ts";
+import type { CaseResult, PropertyResult, RunResult } from "../../properties/results/run-result.ts";
+import type { CaseSample, SeedEvidence } from "../../properties/results/study-result.ts";
+import type { Verdict } from "../../properties/results/verdict.ts";
+import { skipCauses } from "../../properties/results/verdict.ts";
+import { seedVerdict } from "../../scenarios/engine/search-verdict.ts";
+import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import {
   count,
   flag,
@@ -25,10 +21,9 @@ import {
   parseWithSchema,
   text,
   texts,
-} from "../../files/file-schemas.ts";
-import { faultListSchema } from "../../run-store/run-file.ts";
-import type { CaseVerdicts } from "../run/tally.ts";
-import type { SweepUnit } from "./plan.ts";
+} from "../files/file-schemas.ts";
+import { faultListSchema } from "./fault-list.ts";
+import type { SweepUnit } from "./sweep-plan.ts";
 
 /** A line has no wall-clock time or machine details, so it is the same on every machine. */
 export interface SeedLine extends SweepUnit, Omit<CellRun, "cell" | "seed"> {
@@ -68,6 +63,11 @@ export interface SeedLine extends SweepUnit, Omit<CellRun, "cell" | "seed"> {
   readonly campaign?: { readonly cases: readonly CaseVerdicts[]; readonly sentence?: string };
   /** The result of `compare --seeds`, which only its journal stores. */
   readonly comparison?: Comparison;
+}
+
+export interface CaseVerdicts {
+  readonly name: string;
+  readonly properties: readonly Pick<PropertyResult, "name" | "expected" | "verdict">[];
 }
 
 interface SometimesResult extends CaseProperty {

@@ -4,13 +4,12 @@
  */
 
 import { createHash } from "node:crypto";
-import type { MatrixPlan, PlannedCell } from "../../../properties/fault-matrix/matrix-types.ts";
-import type { Variant, Variation } from "../../../properties/results/study-result.ts";
-import { listVariants } from "../../../scenarios/engine/overrides/variants.ts";
-import { toFileNamePart } from "../../catalog/user-scenario/path.ts";
-import { UsageError } from "../../process/usage-error.ts";
-import type { SeedRange } from "../../run-store/replay-command.ts";
-import type { RunFile } from "../../run-store/run-file.ts";
+import type { MatrixPlan, PlannedCell } from "../../properties/fault-matrix/matrix-types.ts";
+import type { Variant, Variation } from "../../properties/results/study-result.ts";
+import { listVariants } from "../../scenarios/engine/overrides/variants.ts";
+import { toFileNamePart } from "../catalog/user-scenario/path.ts";
+import { UsageError } from "../process/usage-error.ts";
+import type { RunFile, SeedRange } from "./run-types.ts";
 
 /** The options that determine a run, apart from its scenario and seed. */
 export type SharedOptions = Pick<

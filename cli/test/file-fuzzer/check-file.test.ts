@@ -6,17 +6,21 @@ import { type CaseRun, type FileRun, runFile } from "./file-run.test-helper.ts";
 import { generateFile } from "./generator.test-helper.ts";
 import { historyOracles } from "./history-oracles.test-helper.ts";
 
-test("generated files pass every oracle [check]", async (t) => {
-  const cli = createTestCli(t);
-  let rejected = 0;
-  for (let seed = 1; seed <= 12; seed += 1) {
-    const file = await generateFile(seed);
-    const { rejection, failures } = await checkFile(cli, file, seed, oracleNames);
-    t.deepEqual(failures, [], `seed ${seed}\n${formatFile(file)}`);
-    if (rejection !== undefined) rejected += 1;
-  }
-  t.true(rejected <= 1);
-});
+for (const [first, last, maxRejected, tag] of [
+  [1, 3, 0, "[check]"],
+  [4, 12, 1, "[slow]"],
+] as const)
+  test(`the generated files ${first} to ${last} pass every oracle ${tag}`, async (t) => {
+    const cli = createTestCli(t);
+    let rejected = 0;
+    for (let seed = first; seed <= last; seed += 1) {
+      const file = await generateFile(seed);
+      const { rejection, failures } = await checkFile(cli, file, seed, oracleNames);
+      t.deepEqual(failures, [], `seed ${seed}\n${formatFile(file)}`);
+      if (rejection !== undefined) rejected += 1;
+    }
+    t.true(rejected <= maxRejected);
+  });
 
 async function runGlobalTable(t: ExecutionContext) {
   const file = {

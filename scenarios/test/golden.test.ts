@@ -33,6 +33,12 @@ const here = new URL("./", import.meta.url);
 /** A second seed runs only if the first has fewer events than this, to limit test time. */
 const fewEvents = 300_000;
 
+/** The check omits the scenarios with more events than this: about 20, with half of all events. */
+const manyEvents = 225_000;
+
+const countEvents = (stored = ""): number =>
+  stored.match(/(?<=^ {2}.+: \w+, )\d+(?= events, )/gm)?.reduce((sum, each) => sum + +each, 0) ?? 0;
+
 /** The metrics that are stored in readable form. The fingerprint covers the rest. */
 const shown = [
   "acknowledged",
@@ -153,8 +159,9 @@ for (const name of scenarioNames) {
   const file = new URL(`./golden/${name}.txt`, here);
   const readSeeds = () => (existsSync(file) ? readFileSync(file, "utf8").split(/^(?=seed )/m) : []);
   const isUpdate = process.env.UPDATE_GOLDEN === "1";
+  const tier = countEvents(readSeeds()[0]) > manyEvents ? "[slow]" : "[check]";
 
-  test.serial(`${name} matches its golden file on seed 1 [check] [golden ${name}]`, async (t) => {
+  test.serial(`${name} matches its golden file on seed 1 ${tier} [golden ${name}]`, async (t) => {
     const loaded = await load(name, installedPackage);
     t.is(loaded.scenario.name, name);
     const { text, events } = runGolden(loaded, 1);

@@ -69,8 +69,10 @@ function breakOne<Description extends { faults: { for: string }[] }>(description
   return length % 89 === 40 ? { ...description, expect: { maxOutage: "1ms" } } : description;
 }
 
-for (const [name, [scenarios, message]] of Object.entries(properties))
-  test.serial(`jobs changes no message or page of ${name} [check]`, (t) => {
+for (const [name, [scenarios, message]] of Object.entries(properties)) {
+  // A thread that lost a failure would cause a false pass.
+  const tier = name === "a late failure" ? "[check]" : "[slow]";
+  test.serial(`jobs changes no message or page of ${name} ${tier}`, (t) => {
     const runs = name === "a late failure" ? 400 : 120;
     const [one, three] = [1, 3].map((jobs) => search(t, scenarios, { runs, jobs }));
     t.regex(one!.seen.message, message);
@@ -78,6 +80,7 @@ for (const [name, [scenarios, message]] of Object.entries(properties))
     t.is(one!.prefetched, 0);
     t.true(three!.prefetched > 0);
   });
+}
 
 test.serial("a search survives a thread that dies with a draw unfinished [check]", (t) => {
   const { Worker } = threads;

@@ -36,7 +36,7 @@ async function readPage(t: ExecutionContext, command: string, files = {}) {
   return { text, title: document.querySelector("h1")!.textContent, sections };
 }
 
-test("each topic has its setup and a picture of its cluster, under a title with the databases [check]", async (t) => {
+test("each topic has its setup and a picture of its cluster, under a title with the databases [slow]", async (t) => {
   const { text, title, sections } = await readPage(t, coreScenarios.join(" "));
   t.is(title, "A simulation of DynamoDB, compared with Dynamo and Cassandra");
   for (const { setup, summary, order } of sections) {
@@ -82,14 +82,14 @@ test("each topic has its setup and a picture of its cluster, under a title with 
   t.deepEqual(["hair", "ok", "throttled"].map(countBars), [20, 11, 1]);
 });
 
-test("under another write quorum, the picture shows the effect on clients [check]", async (t) => {
+test("under another write quorum, the picture shows the effect on clients [slow]", async (t) => {
   const files = { "a.yaml": `${plain}controls: { quorum: { set: writeQuorum, values: [1, 2] } }` };
   const { sections } = await readPage(t, "quorum-writes a.yaml --set quorum=1", files);
   t.regex(sections[0]!.caption, /^W=1, .* was acknowledged, but it is missing/);
   t.is(sections[0]!.count(".film-core"), 3);
 });
 
-test("the setup follows controls, paths and flags, also without a report [check]", async (t) => {
+test("the setup follows controls, paths and flags, also without a report [slow]", async (t) => {
   const controlled = `${plain}table: { wcu: 100 }
 faults: [{ at: 200ms, crash: follower, for: 300ms }]
 controls: { wcu: { set: table.wcu, values: [100, 200] } }`;
@@ -109,7 +109,7 @@ controls: { wcu: { set: table.wcu, values: [100, 200] } }`;
     );
 });
 
-test("other deployments have a setup, a title and a legible picture [check]", async (t) => {
+test("other deployments have a setup, a title and a legible picture [slow]", async (t) => {
   const faults = [1, 2, 3].map((at) => `{ at: ${at}00ms, pause: follower, for: 50ms }`);
   const { title, sections } = await readPage(t, "a.yaml b.yaml", {
     "a.yaml": `${plain.replace("dynamodb", "[postgres, mysql]")}faults: [${faults}]`,

@@ -9,7 +9,7 @@ import ava, { registerCompletionHandler } from "ava";
 import { root } from "./paths.js";
 import { isAvailable } from "./requirements.js";
 import { isGolden } from "./select-golden.js";
-import { findTier, isSelected, listRequirements } from "./test-tiers.js";
+import { findTier, hasCheckTag, isSelected, listRequirements } from "./test-tiers.js";
 
 /** @typedef {import("ava").ImplementationFn<unknown[]>} Implementation */
 /** @typedef {(title: string, body: Implementation, ...args: unknown[]) => void} Declare */
@@ -132,6 +132,9 @@ export async function declareBatch(paths, selection, logFile) {
     try {
       await import(new URL(path, root).href);
       if (loading.tests.length === 0) throw new Error("the file declares no test");
+      const isChecked = loading.tests.some(({ result }) => findTier(result.title) === "check");
+      if (isChecked && !hasCheckTag(path))
+        throw new Error("write [check] in the test file itself, or the check does not load it");
       files.push(loading);
     } catch (error) {
       errors.set(path, error);

@@ -10,7 +10,7 @@ import { closest } from "fastest-levenshtein";
 import { listSources } from "./paths.js";
 import { runTestFiles } from "./test-batches.js";
 import { listShards, openProgress } from "./test-shards.js";
-import { estimateSeconds, readTimes, updateTimes, writeTimes } from "./test-tiers.js";
+import { estimateSeconds, hasCheckTag, readTimes, updateTimes, writeTimes } from "./test-tiers.js";
 
 const [selection = "", ...args] = process.argv.slice(2);
 if (!["quick", "check", "full", "long", "all"].includes(selection))
@@ -19,7 +19,9 @@ const flags = args.filter((arg) => arg.startsWith("-") && arg !== "--record");
 const prefixes = args.filter((arg) => !arg.startsWith("-")).map(posix.normalize);
 const testFiles = listSources().filter((path) => path.endsWith(".test.ts"));
 const paths =
-  prefixes.length === 0 ? testFiles : [...new Set(prefixes.flatMap(findTestFiles))].sort();
+  prefixes.length === 0
+    ? testFiles.filter((path) => selection !== "check" || hasCheckTag(path))
+    : [...new Set(prefixes.flatMap(findTestFiles))].sort();
 
 const times = readTimes();
 const files = paths.map((path) => ({ path, seconds: estimateSeconds(times, path, selection) }));

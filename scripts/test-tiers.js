@@ -1,6 +1,7 @@
 /** The tags in a test's title decide its tier. The times in test-times.tsv only balance the workers. */
 
 import { readFileSync, writeFileSync } from "node:fs";
+import { root } from "./paths.js";
 
 /** @typedef {"quick" | "check" | "full"} Tier `quick` is the part of the check that `npm test` runs. */
 /** @typedef {"passed" | "failed" | "skipped" | "not run"} Outcome */
@@ -28,6 +29,13 @@ export function findTier(title) {
   const hasRequirements = listRequirements(title).some((name) => name !== "linux");
   return hasRequirements || title.includes("[slow]") ? "full" : "quick";
 }
+
+/**
+ * The check tier loads only these files, which are a tenth of all. `npm test` loads the others.
+ *
+ * @param {string} path a test file
+ */
+export const hasCheckTag = (path) => readFileSync(new URL(path, root), "utf8").includes("[check]");
 
 /**
  * @param {Tier} tier

@@ -70,7 +70,8 @@ test("the check stops at a failed static check, but reports every failed tier [n
   t.deepEqual(runCi("types|dead|test"), { status: 1, failed: ["check:types"] });
   t.deepEqual(runCi("test"), { status: 1, failed: ["cli/coding-rules.test.ts"] });
   t.deepEqual(runCi("(test|check)$"), { status: 1, failed: ["check", "test"] });
-  for (const step of [".ci/install-programs", ".ci/install-package", "check:imports", "check:dead"])
+  const checks = ["check:style", "check:imports", "check:dead"];
+  for (const step of [".ci/install-programs", ".ci/install-package", ...checks])
     t.deepEqual(runCi(`${step}|check$`), { status: 1, failed: [step] });
   t.deepEqual(runCi("nothing"), { status: 0, failed: [] });
   t.deepEqual(runCi("full.sim", "--full sim"), { status: 1, failed: ["sim"] });

@@ -34,14 +34,14 @@ export function renderComparison(
   comparison: Comparison,
   replay: string,
   options?: PageOptions & { readonly inputs?: RecordedInputs },
-  json: object = { ...comparisonToJson(comparison), replay },
+  json?: object,
 ): string {
   validateOptions("renderComparison", options ?? {}, { navigation: true, inputs: true });
   const layout = createComparisonLayout(comparison, { isPage: true });
   return renderChartPage(
     comparison.question || comparison.scenario,
     markup`${renderOpening(comparison, layout)}<article class="case" id="case-1">${renderReplay(comparison, replay)}
-<section id="details">${renderCaseSwitcher()}${renderOtherColumns(layout)}${renderAvailabilityPanel(comparison)}${renderFindings(comparison)}${renderMetrics(comparison)}${renderSetups(comparison)}${renderViolations(comparison)}${renderInputsPanel(options?.inputs)}${renderRawResults(json)}</section></article>${renderFooter(comparison)}`,
+<section id="details">${renderCaseSwitcher()}${renderOtherColumns(layout)}${renderAvailabilityPanel(comparison)}${renderFindings(comparison)}${renderMetrics(comparison)}${renderSetups(comparison)}${renderViolations(comparison)}${renderInputsPanel(options?.inputs)}${renderRawResults(json ?? { ...comparisonToJson(comparison), replay })}</section></article>${renderFooter(comparison)}`,
     options,
   ).markup;
 }

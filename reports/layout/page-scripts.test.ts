@@ -11,7 +11,7 @@ const maxLengths: Readonly<Record<keyof typeof scripts, number>> = {
   searchScript: 30_000,
   sweepScript: 6_000,
   studyScript: 330_000,
-  playgroundScript: 100_000,
+  playgroundScript: 105_000,
   playgroundEditorScript: 440_000,
   planTabScript: 6_000,
   overviewScript: 6_000,

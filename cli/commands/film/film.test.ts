@@ -22,7 +22,7 @@ test("an unknown case is rejected, and no file is written", async (t) => {
   const { type, directory } = createTestCli(t);
   const { code, err } = await type("film", "all-well", "--seed", "7", "--case", "dynamo");
   t.is(code, 254);
-  t.is(err, 'quorate: unknown case "dynamo": did you mean "dynamodb"?\n');
+  t.is(err, 'quorate: unknown case "dynamo": did you mean "dynamodb:strong"?\n');
   t.deepEqual(readdirSync(directory), []);
 });
 

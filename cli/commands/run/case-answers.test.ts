@@ -27,8 +27,8 @@ test("a fix that is too weak says so, and one that works does too [check]", asyn
   t.regex(out, /^▲ p1 +Cannot last: .* gets 22 records\/s .* sustains 10\.$/m);
   t.regex(out, /^▲ p2 +Cannot last: .* sustains 20\.$/m);
   t.regex(out, /^. p4 +Available.* the table and its consumers sustain\s+this\s+load\.$/m);
-  t.regex(out, /^ +p2 +parallel: 2 .* \$56\.94$/m);
-  t.regex(out, /In every row: not served none;/);
+  t.regex(out, /^ +p2 +parallel: 2 /m);
+  t.regex(out, /In every row: not served none;.* cost per month \$56\.94\./);
   t.notRegex(out, /capacity answer/);
 });
 

@@ -109,7 +109,7 @@ duration: 5s
 cases: [{ name: one, settings: { writeQuorum: 1 } }, { name: two }]
 metrics: [requestsFailed]`;
   const text = await print(t, "run f.yaml --seed 7", file);
-  t.regex(text, /not served \| lost writes\n✖ one \| – \| none \| \d+\n {2}two/);
+  t.regex(text, /not served \| lost writes\n✖ one \| writeQuorum: 1 \| none \| \d+\n {2}two/);
 });
 
 test.serial("an outage that outlasts the workload is unfinished", async (t) => {

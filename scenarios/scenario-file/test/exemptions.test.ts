@@ -169,5 +169,5 @@ settings: { readPreference: secondary }
 workload: { rate: 20/s, writes: 100%, readBack: { after: 0ms } }
 duration: 2s
 expect: { holds: [no-stale-reads] }`);
-  t.regex(findCheck(result, "no-stale-reads")!.notGuaranteed!, /^a read at level local/);
+  t.regex(findCheck(result, "no-stale-reads")!.notGuaranteed!, /^a read with readPreference=sec/);
 });

@@ -48,7 +48,7 @@ export type {
 } from "../../properties/results/example-data.ts";
 export type { LagDistribution, LagTimeline } from "../../properties/results/lag-distribution.ts";
 export type { Lead, LeadPicture } from "../../properties/results/lead.ts";
-export type { MinimalRun, TimelineEntry } from "../../properties/results/minimal-run.ts";
+export type { FailureTimelineEntry, MinimalRun } from "../../properties/results/minimal-run.ts";
 export type {
   BucketLevels,
   ConsumerPosition,

@@ -4,7 +4,7 @@ import type { AnyCall } from "../../sim/client/call.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { itemName } from "../../sim/parts/requests/item-key.ts";
 import { formatOutcome, formatRequest } from "../outcome/operation-text.ts";
-import type { TimelineEntry } from "../results/minimal-run.ts";
+import type { FailureTimelineEntry } from "../results/minimal-run.ts";
 import { formatCall } from "./call-text.ts";
 
 /** Exact, and in seconds like the times in failure messages. */
@@ -24,7 +24,7 @@ export function listRequestEntries(
   cited: readonly Operation[],
   until: number,
   calls: ReadonlyMap<number, AnyCall> = new Map(),
-): TimelineEntry[] {
+): FailureTimelineEntry[] {
   const operations = history.filter((each) => each.invoked <= until || cited.includes(each));
   const lastAttempts = new Map(operations.map((each) => [each.retryOf ?? each.request, each]));
   const isShort = operations.filter(({ phase }) => phase === "load").length <= maxAttempts;

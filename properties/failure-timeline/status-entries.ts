@@ -6,7 +6,7 @@
 import { countOf } from "../../sim/parts/text/number-text.ts";
 import { leaseOver } from "../recorders/status-recorder.ts";
 import type { StatusInterval } from "../results/diagram-data.ts";
-import type { TimelineEntry } from "../results/minimal-run.ts";
+import type { FailureTimelineEntry } from "../results/minimal-run.ts";
 
 /** With more changes than this, only the latest changes of leadership are listed. */
 const maxStatusChanges = 12;
@@ -42,14 +42,14 @@ export function listStatusEntries(
   intervals: readonly StatusInterval[],
   until: number,
   needsFailover: boolean,
-): TimelineEntry[] {
+): FailureTimelineEntry[] {
   const changes = listChanges(intervals, until);
   if (needsFailover && !changes.some(({ wasServing }) => wasServing)) return [];
   const isShort = changes.length <= maxStatusChanges;
   const visibleChanges = changes
     .filter(({ status, wasServing }) => isShort || wasServing || status.look === "serving")
     .slice(-maxStatusChanges);
-  const entries = visibleChanges.map(({ status, isFirst }): TimelineEntry => {
+  const entries = visibleChanges.map(({ status, isFirst }): FailureTimelineEntry => {
     const { from: at, meaning, look } = status;
     // The legend text of a leader only explains its color.
     const note = look !== "serving" && meaning && { note: meaning };

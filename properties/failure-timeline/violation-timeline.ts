@@ -3,7 +3,7 @@
 import type { Operation } from "../../sim/client/history.ts";
 import { countOf } from "../../sim/parts/text/number-text.ts";
 import { isCountedAsLoss } from "../facts/losses.ts";
-import type { TimelineEntry } from "../results/minimal-run.ts";
+import type { FailureTimelineEntry } from "../results/minimal-run.ts";
 import type { CaseRecording, FaultBand, PropertyResult } from "../results/run-result.ts";
 import { describeFailure, findFailureMoment } from "./failure-moment.ts";
 import { formatInstant, listRequestEntries } from "./request-entries.ts";
@@ -15,7 +15,7 @@ const [maxRequests, maxFaults] = [12, 8];
 export function listViolationTimeline(
   recording: CaseRecording,
   check: PropertyResult,
-): TimelineEntry[] {
+): FailureTimelineEntry[] {
   const { result, operations, postures, turningPoints = [] } = recording;
   const moment = findFailureMoment(check, undefined, { operations });
   // A lost write is dated by its acknowledgment, before the events that lose it.
@@ -36,7 +36,7 @@ export function listViolationTimeline(
   const failedAt = at ?? result.virtualTime;
   const related = new Set(cited.flatMap((each) => listRelatedWrites(recording, each)));
   const shown = operations.filter((each) => cited.includes(each) || related.has(each.request));
-  const entries: TimelineEntry[] = [
+  const entries: FailureTimelineEntry[] = [
     ...listFaultEntries(result.faults.filter(({ from }) => from <= failedAt)),
     ...turningPoints
       .filter((point) => point.at <= failedAt)
@@ -122,10 +122,10 @@ function listReadsOfLostWrites(
   return [...ofCited, ...misses].slice(0, 1);
 }
 
-function listFaultEntries(faults: readonly FaultBand[]): TimelineEntry[] {
+function listFaultEntries(faults: readonly FaultBand[]): FailureTimelineEntry[] {
   const sorted = faults.toSorted((one, other) => one.from - other.from);
   const entries = sorted.slice(-maxFaults).map(
-    ({ from, until, summary }): TimelineEntry => ({
+    ({ from, until, summary }): FailureTimelineEntry => ({
       at: from,
       kind: "fault",
       text: `fault${until > from ? ` until ${formatInstant(until)}` : ""}: ${summary}`,

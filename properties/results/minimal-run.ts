@@ -1,5 +1,5 @@
 /** One line in the timeline of a failure. */
-export interface TimelineEntry {
+export interface FailureTimelineEntry {
   /** Simulated time in microseconds. */
   readonly at: number;
   /** "fault" includes operator steps. "evidence" is a request that the failed check cites. */
@@ -15,7 +15,7 @@ export interface MinimalRun {
   readonly property: string;
   readonly reason: string;
   /** What `quorate shrink` prints. Absent if shrinking did not finish, or the run is too large to follow. */
-  readonly timeline?: readonly TimelineEntry[];
+  readonly timeline?: readonly FailureTimelineEntry[];
   /** The required requests as text, such as "12.345 ms client-a-1 put key-4". */
   readonly requests: readonly string[];
   readonly faults: readonly string[];

@@ -5,7 +5,7 @@ import { formatInstant } from "../../properties/failure-timeline/request-entries
 import { listViolationTimeline } from "../../properties/failure-timeline/violation-timeline.ts";
 import { describeIncident, listCheckIncidents } from "../../properties/outcome/incidents.ts";
 import { getCaseLabel, getCheckLabel } from "../../properties/results/lead.ts";
-import type { MinimalRun, TimelineEntry } from "../../properties/results/minimal-run.ts";
+import type { FailureTimelineEntry, MinimalRun } from "../../properties/results/minimal-run.ts";
 import type {
   CaseRecording,
   PropertyResult,
@@ -41,7 +41,7 @@ export function renderFailurePanel({ result, cases, leastRun }: RunRecording): M
 `;
 }
 
-function renderEntry({ at, kind, text, note }: TimelineEntry, reason: string): Markup {
+function renderEntry({ at, kind, text, note }: FailureTimelineEntry, reason: string): Markup {
   const detail = kind === "failure" ? reason : note;
   return markup`<li class="is-${kind}"><time>${formatInstant(at)}</time><p><span>${text}</span>${detail && markup` <span class="soft">— ${detail}</span>`}</p></li>`;
 }

@@ -14,7 +14,7 @@ import { listStatusEntries } from "../../../properties/failure-timeline/status-e
 import { recordHistory } from "../../../properties/recorders/history-recorder.ts";
 import { recordStatuses } from "../../../properties/recorders/status-recorder.ts";
 import { applyDisplayNames } from "../../../properties/results/display-names.ts";
-import type { TimelineEntry } from "../../../properties/results/minimal-run.ts";
+import type { FailureTimelineEntry } from "../../../properties/results/minimal-run.ts";
 import { formatExactDuration, formatFaultInterval } from "../../../sim/faults/fault-formatting.ts";
 import { describeFault, type FaultSpec, getFaultKind } from "../../../sim/faults/schedule.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
@@ -41,7 +41,7 @@ export function listTimeline(
   target: ShrinkTarget,
   script: Script,
   isNecessary: (index: number) => boolean,
-): TimelineEntry[] {
+): FailureTimelineEntry[] {
   const { operations, statuses, bands, failure, end, cases } = observeScript(target, script);
   // A check may report any time, but it cannot have failed before a fault that it needs.
   const { at = end, cited = [] } = failure ?? {};
@@ -55,8 +55,8 @@ export function listTimeline(
   // With many replication groups and no fault or failover, the initial elections are only noise.
   const needsFailover =
     faults.length === 0 && getSystemChecks(target.chosen.system).member !== undefined;
-  const entries: TimelineEntry[] = [
-    ...faults.map((fault, index): TimelineEntry => {
+  const entries: FailureTimelineEntry[] = [
+    ...faults.map((fault, index): FailureTimelineEntry => {
       const { name, about, from } = getFaultKind(fault).create(fault);
       const band = bands.find((it) => it.name === name && it.about === about && it.from === from);
       const text = [
@@ -66,7 +66,7 @@ export function listTimeline(
       return { at: fault.from, kind: "fault", text, ...(band && { note: band.summary }) };
     }),
     ...steps.map(
-      ({ at, says }, index): TimelineEntry => ({
+      ({ at, says }, index): FailureTimelineEntry => ({
         at,
         kind: "fault",
         text: `step${mark(faults.length + index)}: ${says}`,

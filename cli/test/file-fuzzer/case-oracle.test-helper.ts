@@ -69,7 +69,10 @@ export async function* checkCaseAnswers(run: FileRun): Complaints {
   const text = printed.out.replaceAll(/\s+/g, " ");
   const plan = await read("plan", together);
   for (const [at, { name }] of cases.entries()) {
-    const result: RunResult = await read("run", alone[at]!);
+    const { code, out, err } = await rerun("run", alone[at]!, "--json");
+    // A key needs an effect on only one case, so a file with the other case alone can be invalid.
+    if (code === 254 && / has no effect on /.test(err)) continue;
+    const result: RunResult = JSON.parse(out);
     // A figure in which the two cases differ can follow.
     const answer = listCaseAnswers(result)[0]!.text.replaceAll(/\s+/g, " ").slice(0, -1);
     if (![name, "every case"].some((row) => text.includes(` ${row} ${answer}`)))

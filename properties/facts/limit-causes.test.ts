@@ -2,7 +2,9 @@ import test from "ava";
 import { buildScenario } from "../../api/index.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
 import { isServed } from "../../sim/client/request-classes.ts";
+import { metricGroups } from "../results/metric-records/metric-records.ts";
 import { listLimitCauses } from "./limit-causes.ts";
+import { tallyRequests } from "./limit-rules.ts";
 
 /** Returns the cause of each broken limit, by its metric. */
 function explain(description: object, metrics: object) {
@@ -91,4 +93,15 @@ test("a limit on lag names the lag incident or, without one, the write with the 
   t.is(explainLag(5).incident?.kind, "lag");
   const { incident, worst } = explainLag(200);
   t.deepEqual([incident, worst?.last.outcome], [undefined, "ok"]);
+});
+
+test("a limit on latency counts the workload's requests, and one on streams does not", (t) => {
+  const recording = { operations: [], result: { faults: [] } } as never;
+  const listMetrics = (group: string, isCounted: boolean) =>
+    Object.keys(metricGroups[group]!).filter(
+      (metric) =>
+        Boolean(tallyRequests({ metric, prefix: undefined, bound: 1 }, recording)) === isCounted,
+    );
+  t.deepEqual(listMetrics("Latency", false), []);
+  t.deepEqual(listMetrics("Streams", true), []);
 });

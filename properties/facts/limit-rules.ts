@@ -134,7 +134,9 @@ function tallyLatencies(
 
 const throughputMetric = /^(puts|(writes|reads)?[aA]dmitted|(write|read)Units)PerSecond$/;
 const finalResultMetric = /^(requests|writes|reads)(Served|Throttled|Rejected|WithUnknownOutcome)$/;
-const attemptMetric = /[sS]erved$|[tT]hrottled|[rR]ejected|^failedWith|Indeterminate$|^retries$/;
+/** A stream's reads are its consumer's, and not requests of the workload. */
+const attemptMetric =
+  /[sS]erved$|^(?!stream)\w*[tT]hrottled|[rR]ejected|^failedWith|Indeterminate$|^retries$/;
 
 function tallyResults(
   { metric, bound, value }: BrokenLimit,

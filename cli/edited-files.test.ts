@@ -56,7 +56,7 @@ const scenarios: readonly (readonly [from: string, to: string, sentence: string]
   [
     '"faults": []',
     '"faults": [{"kind":"crash","machine":"storage-x","from":0,"until":10}]',
-    'Fault 1 (crash): "machine" refers to the unknown machine "storage-x"; the nearest is "storage-a".',
+    'Fault 1 (crash) refers to the unknown machine "storage-x"; the nearest is "storage-a".',
   ],
   [
     '"acknowledged-is-durable"',

@@ -192,7 +192,7 @@ export const inconsistentFiles: readonly (readonly [text: string, error: string]
   [`${fault("{at: 1s, crash: leader, for: 9s}")}duration: 5s`, "3:5: the fault ends at 10s"],
   [
     fault("{at: 1s, crash: [storage-a, storage-b]}\n  - {at: 1s, pause: storage-d-1}"),
-    '4:21: mongodb: the pause fault: "machine" refers to the unknown machine "storage-d-1"; the nearest is',
+    '4:21: mongodb: the pause fault refers to the unknown machine "storage-d-1"; the nearest is',
   ],
   [fault("{at: 1s, partition: [[a], [b, z]]}"), "3:35: mongodb: the cut fault:"],
 ];

@@ -22,7 +22,7 @@ test("an unknown machine is rejected with the closest match", (t) => {
   t.throws(() => validateFaultTargets(schedule, known), {
     instanceOf: RangeError,
     message:
-      'Fault 24 (crash): "machine" refers to the unknown machine "storage_b"; the nearest is "storage-b".',
+      'Fault 24 (crash) refers to the unknown machine "storage_b"; the nearest is "storage-b".',
   });
 });
 
@@ -43,11 +43,11 @@ test("places in nested lists are looked up among both machines and zones", (t) =
         known,
       ),
     {
-      message: /"receivers" refers to the unknown machine or zone "d"; expected a, b, c, storage-a/,
+      message: / refers to the unknown machine or zone "d"; expected a, b, c, storage-a/,
     },
   );
   t.throws(
     () => validateFaultTargets([packetLoss({ between: [["a"], ["storage-z"]], ...spell })], known),
-    { message: /"between" refers to the unknown machine or zone "storage-z"/ },
+    { message: / refers to the unknown machine or zone "storage-z"/ },
   );
 });

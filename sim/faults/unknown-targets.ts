@@ -47,12 +47,12 @@ function requireKnownTarget(
   if (targetType === "machine" && zones.includes(target)) {
     throw new FaultError(
       where,
-      `: "${field}" refers to the zone "${target}"; expected a machine, or the fault "zone-outage"`,
+      ` refers to the zone "${target}"; expected a machine, or the fault "zone-outage"`,
       [field, target],
     );
   }
   const hint = known.length === 0 ? "none exists" : suggestNearest(target, known);
-  throw new FaultError(where, `: "${field}" refers to the unknown ${kind} "${target}"; ${hint}`, [
+  throw new FaultError(where, ` refers to the unknown ${kind} "${target}"; ${hint}`, [
     field,
     target,
   ]);

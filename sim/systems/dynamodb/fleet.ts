@@ -20,7 +20,7 @@ import { applyDefaultPeaks } from "./partitions.ts";
 import { listDynamoDbSettings, parseDynamoDbSettings } from "./settings.ts";
 import { type ConsumerSpec, explainUnusableOption } from "./streams/consumer/spec.ts";
 import type { RecordCodec } from "./streams/packed-records.ts";
-import { type TableSpec, withIndexTables } from "./tables.ts";
+import { type TableSpec, withIndexCapacities, withIndexTables } from "./tables.ts";
 import { createLedgerSpec } from "./transactions/ledger.ts";
 import {
   listIndexDelayWarnings,
@@ -63,9 +63,10 @@ export function fleet(options: FleetOptions): System {
     transactions = false,
     changingTables = false,
     packing,
-    tables: requestedTables,
+    tables: writtenTables,
     ...settings
   } = options;
+  const requestedTables = writtenTables.map(withIndexCapacities);
   const transactionOptions = resolveTransactionOptions(transactions);
   // Roles keep the configuration in their state. Tagging it as a setup means that adding a setting
   // does not change the state hash.

@@ -157,7 +157,7 @@ export interface IndexSpec {
   readonly storedItemBytes?: number;
   /** For a document table, replaces `key`, `sort` and `projection`. */
   readonly documents?: DocumentKeys;
-  /** Defaults to on-demand. */
+  /** Defaults to the capacity of a provisioned table, and otherwise to on-demand mode. */
   readonly capacity?: Capacity;
   /**
    * The index's initial number of partitions. Defaults to that of a table with the same capacity.
@@ -195,6 +195,16 @@ export const indexTable = (table: string, index: string): string => `${table}/${
 
 /** Returns true for the name of a GSI's table. Customer table names cannot contain a slash. */
 export const isIndexTable = (table: string): boolean => table.includes("/");
+
+/** A GSI must use its table's capacity mode, so one without capacity gets that of a provisioned table. */
+export function withIndexCapacities(table: TableSpec): TableSpec {
+  const { warmRead: _, warmWrite: __, ...capacity } = table.capacity;
+  if (capacity.mode !== "provisioned" || table.indexes === undefined) return table;
+  const indexes = table.indexes.map((index) =>
+    isGlobal(index) ? { ...index, capacity: index.capacity ?? capacity } : index,
+  );
+  return { ...table, indexes };
+}
 
 /** Returns the tables, each followed by the internal tables of its GSIs. */
 export const withIndexTables = (tables: readonly TableSpec[]): readonly TableSpec[] =>

@@ -17,7 +17,7 @@ export const listIndexModeWarnings = (tables: readonly TableSpec[]): readonly st
       const mismatch =
         mode === "on-demand"
           ? "this GSI is provisioned while its table is on-demand"
-          : `its table is provisioned while this GSI ${capacity === undefined ? "specifies no capacity and so runs" : "is"} on-demand`;
+          : "its table is provisioned while this GSI is on-demand";
       return [
         `DynamoDB would reject index ${name} of table ${table}: a GSI must use its table's capacity mode, but ${mismatch}.`,
       ];

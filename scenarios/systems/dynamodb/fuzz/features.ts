@@ -23,6 +23,7 @@ export function drawGlobalIndex(random: RandomStream, duration: Duration): Table
   const index: IndexSpec = {
     name: "by-color",
     key: "color",
+    capacity: { mode: "on-demand" },
     partitions: drawInteger(random, 1, 2),
     projection: pick(random, ["all", "all", "keys-only", { bytes: 50 }] as const),
     ...(oneIn(random, 2) && { sort: "rank" }),

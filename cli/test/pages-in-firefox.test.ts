@@ -62,7 +62,8 @@ test.serial("the playground's editor completes, reports and undoes [needs firefo
   await page.click("#lab-edit");
   await page.keyboard.type("durat");
   t.is(await readText("[role=option] .cm-completionLabel"), "duration");
-  await page.click("#lab-editor [role=option]");
+  // A locator retries if the last key redraws the list.
+  await page.locator("#lab-editor [role=option]").click();
   await page.keyboard.type("2");
   t.regex(await readText("#lab-file-errors"), /^Line 3: invalid duration/);
   await page.keyboard.press("Tab");

@@ -17,14 +17,17 @@ const findOption = (page: Page, label: string) =>
     .locator("#lab-editor [role=option]")
     .filter({ has: page.locator(".cm-completionLabel").getByText(label, { exact: true }) });
 
+/** The list leaves keys to the editor just after it has opened, and a move of the cursor closes it. */
+async function waitForOption(page: Page, label: string): Promise<void> {
+  await findOption(page, label).waitFor();
+  await page.waitForTimeout(150);
+}
+
 /** Selects suggestions with the arrow key, and inserts each with Enter. */
 async function pickByKeyboard(page: Page, ...labels: readonly string[]): Promise<void> {
   for (const label of labels) {
-    const option = findOption(page, label);
-    await option.waitFor();
-    // The list ignores keys just after it has opened.
-    await page.waitForTimeout(150);
-    while ((await option.getAttribute("aria-selected")) !== "true")
+    await waitForOption(page, label);
+    while ((await findOption(page, label).getAttribute("aria-selected")) !== "true")
       await page.keyboard.press("ArrowDown");
     await page.keyboard.press("Enter");
   }
@@ -189,8 +192,9 @@ test.serial("the keyboard alone writes a file from the completions [needs chromi
   await press("Enter", "Backspace", "Control+Space");
   await pickByKeyboard(page, "faults", "at", "1s");
   await press("Enter", "Control+Space");
-  await findOption(page, "crash").waitFor();
+  await waitForOption(page, "crash");
   await press("ArrowDown");
+  t.is(await page.locator("#lab-editor [role=option][aria-selected=true]").count(), 1);
   for (const colorScheme of ["dark", "light"] as const) {
     await page.emulateMedia({ colorScheme });
     t.deepEqual(await findAccessibilityViolations(page), []);

@@ -194,7 +194,7 @@ export const inconsistentFiles: readonly (readonly [text: string, error: string]
     fault("{at: 1s, crash: [storage-a, storage-b]}\n  - {at: 1s, pause: storage-d-1}"),
     '4:21: mongodb: the pause fault refers to the unknown machine "storage-d-1"; the nearest is',
   ],
-  [fault("{at: 1s, partition: [[a], [b, z]]}"), "3:35: mongodb: the cut fault:"],
+  [fault("{at: 1s, partition: [[a], [b, z]]}"), "3:35: mongodb: the cut fault refers to"],
 ];
 
 /** One entry for each way to name a fault. */

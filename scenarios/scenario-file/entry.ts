@@ -1,4 +1,5 @@
 import { FaultError } from "../../sim/faults/fault-error.ts";
+import { kindAliases } from "../../sim/faults/timeline-entry.ts";
 import type { Duration } from "../../sim/kernel/time.ts";
 import { parseDuration } from "../../sim/parts/text/duration-text.ts";
 import { hideFields } from "../../sim/parts/text/hide-fields.ts";
@@ -217,7 +218,9 @@ export class Entry {
   failWith(error: Error, prefix = ""): never {
     if (!(error instanceof FaultError)) return this.fail(prefix + error.message);
     const kind = error.location?.kind;
-    const subject = kind === "heal" ? "the heal" : `the ${kind ? `${kind} ` : ""}fault`;
+    const name =
+      kind && (Object.keys(Object(this.value)).find((key) => kindAliases[key] === kind) ?? kind);
+    const subject = name === "heal" ? "the heal" : `the ${name ? `${name} ` : ""}fault`;
     return this.failAt(error.path, prefix + subject + error.detail);
   }
 

@@ -73,7 +73,8 @@ export const malformedFiles: readonly (readonly [text: string, error: string])[]
     fault("{at: 1s, crash: leader, for: 1s, until: 3s}"),
     '3:38: the crash fault has both "for" and "until"',
   ],
-  [fault("{at: 1s, partition: [[a]]}"), "3:5: the cut fault:"],
+  [fault("{at: 1s, partition: [[a]]}"), "3:5: the partition fault:"],
+  [fault("{outage: a}"), '3:5: the outage fault: "at" is missing'],
 ];
 
 /** Errors that depend on the systems or on several keys together, which no schema can find. */
@@ -194,7 +195,7 @@ export const inconsistentFiles: readonly (readonly [text: string, error: string]
     fault("{at: 1s, crash: [storage-a, storage-b]}\n  - {at: 1s, pause: storage-d-1}"),
     '4:21: mongodb: the pause fault refers to the unknown machine "storage-d-1"; the nearest is',
   ],
-  [fault("{at: 1s, partition: [[a], [b, z]]}"), "3:35: mongodb: the cut fault refers to"],
+  [fault("{at: 1s, partition: [[a], [b, z]]}"), "3:35: mongodb: the partition fault refers to"],
 ];
 
 /** One entry for each way to name a fault. */

@@ -299,6 +299,19 @@ test("existing items are billed with their overhead if their number is known", (
   t.is(getBilledSize({ itemBytes: "40B" }).toFixed(1), (14.6 * (140 / 40)).toFixed(1));
 });
 
+test("the initial size includes the workload's items, as far as they fit", (t) => {
+  const load = { rate: "1/s", writes: "0", itemBytes: "100KB", keys: "100k" };
+  const getBilledItems = (flags: object, table = {}): number =>
+    planCapacity({ table, load: { ...load, ...flags } }).storedBytes.start / (102_400 + 100);
+  t.is(getBilledItems({ stored: "3000000KB" }), 30_000);
+  t.is(getBilledItems({ stored: "3000000KB", items: "5000" }), 30_000);
+  t.is(getBilledItems({ stored: "3000000KB", items: "50000" }), 50_000);
+  t.is(
+    getBilledItems({ stored: "3000000KB", attributes: "until=1h" }, { expiry: "until" }),
+    30_000,
+  );
+});
+
 for (const [title, flags, expected] of [
   ["the free tier", "--wcu 25 --rate 1/s", /free tier covers \$14\.23/],
   [

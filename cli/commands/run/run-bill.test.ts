@@ -88,6 +88,14 @@ test("a run that a plan cannot model is billed without storage growth [slow]", a
   t.deepEqual(result.untold, ["the growth of storage"]);
 });
 
+test("the initial size includes the preloaded items, with or without a plan [slow]", async (t) => {
+  for (const model of ["", " --set admission=static"]) {
+    const flags = `--stored 30GB --item-bytes 400KB --rate 1/s --writes 0 --length 1s${model}`;
+    const [few, many] = [await bill(t, flags), await bill(t, `${flags} --items 1000`)];
+    t.is(cents(line(many, "storage").onDemand), cents(line(few, "storage").onDemand), model);
+  }
+});
+
 test("existing data that scans do not read is reported, also with --quiet [slow]", async (t) => {
   const flags = "--stored 100GB --requests scan --rate 1/s --length 2s --quiet";
   t.regex(await run(t, flags), /not scanned +Scans read only the simulated items/);

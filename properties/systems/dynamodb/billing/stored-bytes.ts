@@ -25,8 +25,9 @@ export function computeStoredBytes(
   stored: readonly Stored[],
 ): number {
   let bytes = 0;
-  for (const { bytes: initialBytes = 0, ...table } of tables.values()) {
-    bytes += initialBytes * listBilledReplicas(table).length;
+  for (const [name, table] of tables) {
+    const share = computePreloadedShare(tables.get(name.split("/")[0]!)!, stored);
+    bytes += Math.round((table.bytes ?? 0) * (1 - share)) * listBilledReplicas(table).length;
   }
   for (const { views } of listReplicationGroups(world)) {
     const state = findNewestReplica(views);
@@ -35,6 +36,13 @@ export function computeStoredBytes(
     if (table !== undefined) bytes += computePartitionBytes(state, table);
   }
   return bytes + computeIdlePartitionBytes(world, tables, stored);
+}
+
+/** Returns the share of a table's initial size that its preloaded items account for. */
+function computePreloadedShare({ name, bytes }: TableSpec, stored: readonly Stored[]): number {
+  if (!bytes) return 0;
+  const preloaded = stored.reduce((sum, item) => sum + (item.table === name ? item.bytes : 0), 0);
+  return Math.min(1, preloaded / bytes);
 }
 
 function computePartitionBytes(

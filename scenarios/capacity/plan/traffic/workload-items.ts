@@ -62,6 +62,7 @@ export function modelWorkloadItems(
       : { kind: "random" };
   const rules = { order, turnover, lifetime: computeItemLifetime(input) };
   const storedItems = countStoredItems(input, itemBytes);
+  const fittingItems = countFittingItems(input, itemBytes);
   // With generated sort keys and no puts, updates go to the one item that the client's first update
   // created, so they always find it. Without updates, transactions never find an item.
   const hasOnlyUpserts = hasNewSortKeys && counts.put + counts.putIfAbsent === 0;
@@ -73,16 +74,14 @@ export function modelWorkloadItems(
           ...spaces.flatMap((space) => preload(divideClasses(space.classes, sortKeyCount), items)),
           ...preload(divideClasses(transactionKeys?.classes ?? [], sortKeyCount), 0),
         ];
-    return createItemModel(classes, { ...rules, lifetime }, fixedHitRate);
+    return createItemModel(classes, { ...rules, lifetime }, fixedHitRate, fittingItems);
   };
   // The three models start with the preloaded items, the stored items, and an item for every key.
   const simulated = startWith(countInitialItems(workload));
   const stored = startWith(storedItems);
   const full = startWith(Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY);
-  const itemsInInitialSize = stored(0).items - simulated(0).items;
   const planned: ItemModel = (writes, seconds) => {
-    const storedNow = stored(writes, seconds);
-    const actual = { ...storedNow, added: storedNow.items - itemsInInitialSize };
+    const actual = stored(writes, seconds);
     if (overrides.items !== undefined || hasNewSortKeys) return actual;
     // Without `--items`, every read finds its item. So does every write, if none inserts an item.
     const fullNow = full(writes, seconds);
@@ -91,8 +90,7 @@ export function modelWorkloadItems(
     const { hitRate } = turnover.creates === 0 ? fullNow : actual;
     return { ...actual, hitRate, readHitRate, initialReadHitRate };
   };
-  const countAdded = (writes: number, seconds: number): number =>
-    stored(writes, seconds).items - itemsInInitialSize;
+  const countAdded = (writes: number, seconds: number): number => stored(writes, seconds).added;
   const countLargestCollection = (writes: number, seconds: number): number => {
     const [busiest] = spaces
       .flatMap(({ classes }) => classes)
@@ -113,12 +111,15 @@ export function modelWorkloadItems(
   return { hasNewKeys, planned, simulated, countAdded, countLargestCollection };
 }
 
+const countFittingItems = ({ table }: PlanInput, itemBytes: number): number =>
+  Math.floor((table.bytes ?? 0) / itemBytes);
+
 /**
- * Counts the workload's items that exist at the start. The table's initial bytes include as many
- * of them as fit, except with TTL, where the model would then expire data that is known to exist.
+ * Counts the workload's items that exist at the start. They fill the table's initial size, except
+ * with TTL, where the model would then expire data that is known to exist.
  */
-const countStoredItems = ({ table, workload }: PlanInput, itemBytes: number): number =>
-  countInitialItems(workload, table.expiry ? 0 : Math.floor((table.bytes ?? 0) / itemBytes));
+const countStoredItems = (input: PlanInput, itemBytes: number): number =>
+  countInitialItems(input.workload, input.table.expiry ? 0 : countFittingItems(input, itemBytes));
 
 /** Returns the number of items that the workload's keys name, and how many exist at the start. */
 export function countKeysWithItems(input: PlanInput, itemBytes: number) {
@@ -128,16 +129,21 @@ export function countKeysWithItems(input: PlanInput, itemBytes: number) {
   return { total, existing: Math.min(total, countStoredItems(input, itemBytes)) };
 }
 
+/** @param fittingItems the number of items that the table's initial size can include */
 function createItemModel(
   classes: readonly ItemClass[],
   rules: PopulationRules,
   fixedHitRate: number | undefined,
+  fittingItems: number,
 ): ItemModel {
-  const initialReadHitRate = fixedHitRate ?? computePopulation(classes, rules, 0, 0).hitRate;
+  const initial = computePopulation(classes, rules, 0, 0);
+  const initialReadHitRate = fixedHitRate ?? initial.hitRate;
+  const itemsInInitialSize = Math.min(initial.items, fittingItems);
   return (writes, seconds = 0) => {
     const population = computePopulation(classes, rules, writes, seconds);
     const { items, expiries } = population;
     const hitRate = fixedHitRate ?? population.hitRate;
-    return { items, hitRate, expiries, added: items, readHitRate: hitRate, initialReadHitRate };
+    const added = items - itemsInInitialSize;
+    return { items, hitRate, expiries, added, readHitRate: hitRate, initialReadHitRate };
   };
 }

@@ -218,6 +218,20 @@ test("a role that no machine has when its fault begins is an input error", async
   }
 });
 
+test("an import without its file's extension names the file", async (t) => {
+  const { type, directory } = createTestCli(t);
+  writeFileSync(join(directory, "parts.ts"), "export {};");
+  for (const [file, name] of [
+    ["bare.ts", "./parts"],
+    ["compiled.ts", "./parts.js"],
+  ] as const) {
+    writeFileSync(join(directory, file), `import "${name}";`);
+    const { code, err } = await type("run", `./${file}`, "--no-report");
+    t.is(code, 254);
+    t.regex(err, /\.ts:1: cannot find .*; did you mean parts\.ts\?/);
+  }
+});
+
 test("a project without Quorate is told to install it by its path, and not by its name", async (t) => {
   const { type, directory } = createTestCli(t);
   writeFileSync(join(directory, "mine.mjs"), 'import "quorate/aws";');

@@ -2,7 +2,7 @@
 
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
-import { isAbsolute } from "node:path";
+import { basename, isAbsolute } from "node:path";
 import { fileURLToPath } from "node:url";
 import { getRelativePath } from "../../../aws/files/portable-path.ts";
 import { isUnsupportedError } from "../../../sim/kernel/assert.ts";
@@ -112,13 +112,18 @@ function describeSyntaxOrImportError(
     const lines = readFileSync(each, "utf8").split("\n");
     const line = lines.findIndex((text) => text.includes(name.split(/[/\\]/).at(-1)!)) + 1;
     if (line > 0)
-      return `${formatPath(directory, each)}:${line}: cannot find ${name}${adviseInstall(name)}`;
+      return `${formatPath(directory, each)}:${line}: cannot find ${name}${adviseImport(name)}`;
   }
   return undefined;
 }
 
-function adviseInstall(name: string): string {
-  if (/^[./]|^[A-Z]:/.test(name)) return "";
+function adviseImport(name: string): string {
+  if (/^[./]|^[A-Z]:/.test(name)) {
+    // The TypeScript compiler accepts `./a` and `./a.js` for a.ts, but Node needs the file's name.
+    const stem = name.replace(/\.[cm]?js$/, "");
+    const file = ["ts", "mts", "js", "mjs"].map((it) => `${stem}.${it}`).find(existsSync);
+    return file === undefined ? "" : `; did you mean ${basename(file)}?`;
+  }
   // This project is not published, so the registry's package of that name would be another one.
   return /^quorate(\/|$)/.test(name)
     ? "; run `npm install /path/to/quorate` with the path of its repository or tarball"

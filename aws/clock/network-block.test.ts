@@ -43,7 +43,11 @@ async function listen(t: ExecutionContext, protocol: string) {
   await once(server.listen(0, "127.0.0.1"), "listening");
   t.teardown(() => void server.close());
   const { port } = server.address() as AddressInfo;
-  return { seen, url: new URL(`${protocol === "https" ? "https" : "http"}://127.0.0.1:${port}`) };
+  return {
+    seen,
+    server,
+    url: new URL(`${protocol === "https" ? "https" : "http"}://127.0.0.1:${port}`),
+  };
 }
 
 const sendWith =
@@ -139,6 +143,22 @@ for (const [name, protocol, create] of clients) {
     );
   }
 }
+
+// The check runs on the pinned Node version, which leaves the run's request in the queue.
+test.serial("a run's queued fetch neither blocks a later one nor is sent [check]", async (t) => {
+  const { seen, url, server } = await listen(t, "http");
+  const send = async () => (await fetch(url, { method: "PUT", body: "x" })).text();
+  await send().then(() => sleep(10));
+  await t.throwsAsync(
+    run(() => Promise.allSettled([send(), send()])),
+    isBlocked,
+  );
+  await send();
+  // The client reconnects for the queued request.
+  (server as http.Server).closeAllConnections();
+  await sleep(200);
+  t.is(seen.requests, 2);
+});
 
 test.serial("code that continues after its run is still blocked", async (t) => {
   const { seen, url } = await listen(t, "http");

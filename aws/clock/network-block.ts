@@ -89,20 +89,28 @@ function blockHttp2(): void {
  * outside the run's context.
  */
 function blockQueuedFetches(): void {
-  const senders = new Map<{ readonly origin?: unknown }, ProcessContext>();
+  type FetchMessage = { readonly request: { readonly origin: unknown } };
+  const senders = new WeakMap<object, ProcessContext>();
+  const queued = new Set<FetchMessage["request"]>();
+  const listQueued = (origin: unknown) => [...queued].filter((each) => each.origin === origin);
   subscribe("undici:request:create", (message) => {
+    const { request } = message as FetchMessage;
     const context = currentProcessContext();
-    if (context === undefined) return;
-    senders.set((message as { request: object }).request, context);
+    if (context === undefined) {
+      // A request can stay queued after its run, but must not keep this one from connecting.
+      for (const each of listQueued(request.origin)) queued.delete(each);
+      return;
+    }
+    senders.set(request, context);
+    queued.add(request);
     recordAttempt(context, "send an HTTP request");
   });
-  subscribe("undici:request:error", (message) => {
-    senders.delete((message as { request: object }).request);
-  });
+  subscribe("undici:request:error", (message) => queued.delete((message as FetchMessage).request));
   subscribe("undici:client:beforeConnect", (message) => {
     const { protocol, host } = (message as { connectParams: URL }).connectParams;
-    const queued = [...senders].find(([{ origin }]) => origin === `${protocol}//${host}`);
-    if (queued && currentProcessContext() === undefined) enterProcessContext(queued[1]);
+    const [request] = listQueued(`${protocol}//${host}`);
+    if (request && currentProcessContext() === undefined)
+      enterProcessContext(senders.get(request)!);
   });
   subscribe("undici:client:sendHeaders", (message) => {
     const { request, socket } = message as { request: object; socket: Socket };

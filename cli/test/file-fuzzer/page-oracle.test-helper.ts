@@ -34,16 +34,15 @@ const otherLines =
 const listFigures = (text: string) => text.match(/(?<![\w.,-])\d[\d,]*(\.\d+)?(?<!,)/g) ?? [];
 
 /** A table gives the share of a small sample as "1 of 86", where a sentence has "1.16 %". */
-const convertCounts = (text: string): string =>
-  text.replaceAll(/\b(\d+) of (\d+)\b/g, (counts, part, total) =>
-    formatShare(part / total, Number(total)) === counts
-      ? `${counts} (${shareText(part / total)})`
-      : counts,
-  );
+const listSmallShares = (text: string): readonly string[] =>
+  [...text.matchAll(/(?<![\w.,])(\d+) of (\d+)(?![.,]?\d)/g)].flatMap(([counts, part, total]) => {
+    const share = Number(part) / Number(total);
+    return formatShare(share, Number(total)) === counts ? shareText(share) : [];
+  });
 
 export function* listOmissions(terminal: string, page: string) {
   const text = getOpenText(page);
-  const shown = new Set(listFigures(convertCounts(text)));
+  const shown = new Set([text, ...listSmallShares(text)].flatMap(listFigures));
   for (const line of terminal.replaceAll(otherLines, "").split("\n")) {
     const missing = listFigures(line).filter((figure) => !shown.has(figure));
     if (missing.length > 0) yield `missing figure: ${missing.join(", ")} in "${line.trim()}"`;

@@ -38,19 +38,19 @@ workload:
   writes: 50%
   keys: zipf:0.99:100
 
-duration: 30s
+duration: 45s
 # The seeds that \`quorate sweep\` runs.
 seeds: 1..20
 
 # A target is a role (leader, follower, leader-zone, index-leader), a zone (a) or a machine (storage-a-1).
 # Other faults:  restart: follower,  pause: leader,  outage: a,  partition: [[a], [b, c]]
 faults:
-  - { at: 5s, crash: leader, for: 20s }
+  - { at: 5s, crash: leader, for: 35s }
 
 # Each system's own guarantees are always checked. List checks that must fail under \`violated\`.
 expect:
   holds: [acknowledged-writes-survive, recovers-after-healing]
-  maxOutage: 20s
+  maxOutage: 30s
   metrics:
     requestsServed: { min: 50% }
 `;

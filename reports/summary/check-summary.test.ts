@@ -82,6 +82,18 @@ test("one unknown check stands for all of its case, and names that case", (t) =>
   t.notRegex(text, /another|first/);
 });
 
+test("cases with the same finding share an entry", (t) => {
+  const list = (...checks: PropertyResult[]) =>
+    listFailedChecks(
+      createResult(...checks.map((check, at) => ({ name: "abc"[at]!, properties: [check] }))),
+    ).map(({ heading }) => heading);
+  t.deepEqual(list(undecided, undecided), ["Unknown: undecided, in every case"]);
+  t.deepEqual(list(failed, { ...failed, reason: "another" }, failed), [
+    'Failed: failed, in the cases "a", "c"',
+    'Failed: failed, in the case "b"',
+  ]);
+});
+
 test("a reason has its time and its first four requests", (t) => {
   const check = { ...failed, at: 1_500_001 as SimTime, operations: [1, 2, 3, 4, 5, 6] };
   t.is(

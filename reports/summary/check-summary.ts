@@ -5,6 +5,7 @@ import { capitalize } from "../../properties/outcome/findings.ts";
 import { describeStanding, qualifyCheck } from "../../properties/outcome/standing-text.ts";
 import { getCaseLabel, getCheckLabel } from "../../properties/results/lead.ts";
 import type { CaseResult, PropertyResult, RunResult } from "../../properties/results/run-result.ts";
+import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { instantText, lengthText } from "../../sim/parts/text/number-text.ts";
 import type { FailedCheck } from "./layout.ts";
 
@@ -15,36 +16,50 @@ export function describeLateRecovery(result: RunResult): string | undefined {
     .sort((one, other) => other.delay - one.delay);
   if (!latest?.delay) return undefined;
   const { each, check, delay } = latest;
-  return `Late recovery: "${getCheckLabel(check)}" held ${lengthText(delay)} later than estimated${describeScope(result, each)}.`;
+  return `Late recovery: "${getCheckLabel(check)}" held ${lengthText(delay)} later than estimated${describeScope(result, [each])}.`;
 }
 
-const describeScope = (result: Pick<RunResult, "cases" | "lead">, each: CaseResult): string =>
-  result.cases.length === 1 ? "" : `, in the case "${getCaseLabel(result, each)}"`;
+function describeScope(
+  result: Pick<RunResult, "cases" | "lead">,
+  cases: readonly CaseResult[],
+): string {
+  if (result.cases.length === 1) return "";
+  if (cases.length === result.cases.length) return ", in every case";
+  const labels = cases.map((each) => `"${getCaseLabel(result, each)}"`);
+  return `, in the case${labels.length > 1 ? "s" : ""} ${labels.join(", ")}`;
+}
 
-/** A run that stops early leaves most checks unknown, which needs no list. */
+/**
+ * Cases with the same finding share an entry. A run that stops early leaves most checks unknown,
+ * which needs no list.
+ */
 export function listFailedChecks(
   result: Pick<RunResult, "cases" | "lead">,
   isOmitted?: (check: PropertyResult, result: CaseResult) => boolean,
 ): readonly FailedCheck[] {
-  return result.cases.flatMap((each) => {
+  const findings = result.cases.flatMap((each) => {
     const unexpected = each.properties.filter(({ expected, verdict }) => verdict !== expected);
     const failed = unexpected.filter(({ verdict }) => verdict === "broken");
-    const scope = describeScope(result, each);
     const shown = (failed.length > 0 ? failed : unexpected.slice(0, 1)).filter(
       (check) => !isOmitted?.(check, each),
     );
-    return shown.map((check): FailedCheck => {
+    return shown.map((check) => {
       const verdict = check.verdict === "broken" ? "broken" : "unknown";
       const label = getCheckLabel(check, result.lead);
       const name = label === check.name ? label : `${label} (${check.name})`;
-      const heading = `${describeStatus(check)}: ${name}${scope}`;
+      const heading = `${describeStatus(check)}: ${name}`;
       const reason = formatReason(check);
       const texts =
         verdict === "broken" ? [`Expected: ${check.statement}`, `Found: ${reason}`] : [reason];
       const qualifier = describeStanding(check) ?? qualifyCheck(check, each);
       if (qualifier !== undefined) texts.push(`${capitalize(qualifier)}.`);
-      return { verdict, heading, texts };
+      return { each, entry: { verdict, heading, texts } satisfies FailedCheck };
     });
+  });
+  return [...groupBy(findings, ({ entry }) => JSON.stringify(entry)).values()].map((same) => {
+    const { entry } = same[0]!;
+    const cases = [...new Set(same.map(({ each }) => each))];
+    return { ...entry, heading: entry.heading + describeScope(result, cases) };
   });
 }
 

@@ -1,4 +1,5 @@
 import { describeRunEvidence } from "../../properties/outcome/evidence.ts";
+import { capitalize } from "../../properties/outcome/findings.ts";
 import { allowsCheckMark, describeCaseOutcome } from "../../properties/outcome/outcome.ts";
 import { getCaseLabel } from "../../properties/results/lead.ts";
 import { listCaseChecks } from "../../properties/results/limit-results.ts";
@@ -46,8 +47,10 @@ ${run.cases.length > 1 && renderCaseHeading(run, result)}${panels}</article>
 }
 
 function renderCaseHeading(run: RunResult, result: CaseResult): Markup {
-  const { tone, label } = describeCaseOutcome(result);
-  return markup`<div class="case-heading"><h2>${getCaseLabel(run, result)}</h2>${renderOutcomeBadge(tone, label)}</div>${result.verdict !== "holds" && markup`<p class="case-summary small soft">${result.sentence}</p>`}`;
+  const { tone, label, detail } = describeCaseOutcome(result);
+  const texts = [detail && `${capitalize(detail)}.`, result.verdict !== "holds" && result.sentence];
+  const summary = texts.filter(Boolean).join(" ");
+  return markup`<div class="case-heading"><h2>${getCaseLabel(run, result)}</h2>${renderOutcomeBadge(tone, label)}</div>${summary !== "" && markup`<p class="case-summary small soft">${summary}</p>`}`;
 }
 
 function renderChecksPanel({ recording: { result }, number }: CaseView, run: RunResult): Markup {

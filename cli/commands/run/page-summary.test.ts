@@ -141,15 +141,6 @@ for (const [line, picture, count, file] of pages)
     },
   );
 
-test("a page may state a share as a count, but not as another count", (t) => {
-  const list = (cell: string) => [
-    ...listOmissions("1.16 % of index reads missed an item", `Simulated: <td>${cell}</td>`),
-  ];
-  t.deepEqual(list("1 of 86"), []);
-  for (const other of ["2 of 86", "1 of 86,000", "1,001 of 86", "10 of 860"])
-    t.regex(list(other).join(), /missing figure: 1\.16/);
-});
-
 test("only a broken verdict makes the headline red, and each expectation has a row [slow]", async (t) => {
   const { out, html } = await run(t, "run slo.yaml --seed 1");
   t.regex(html, /class="result broken"/);

@@ -2,13 +2,11 @@
 
 import { readFileSync } from "node:fs";
 import { parseHTML } from "linkedom";
-import { formatShare } from "../../../properties/facts/small-samples.ts";
 import { listUnserved } from "../../../properties/outcome/unserved-text.ts";
 import type { CaseRecording, CaseResult } from "../../../properties/results/run-result.ts";
 import { buildTimeline } from "../../../reports/lead/requests/request-charts.ts";
 import { createCaseView } from "../../../reports/viewer/case-view.ts";
 import { layOutChart } from "../../../reports/viewer/draw-chart.ts";
-import { shareText } from "../../../sim/parts/text/number-text.ts";
 import { recordCases } from "./animation-oracle.test-helper.ts";
 import type { FileRun } from "./file-run.test-helper.ts";
 
@@ -33,16 +31,9 @@ const otherLines =
 
 const listFigures = (text: string) => text.match(/(?<![\w.,-])\d[\d,]*(\.\d+)?(?<!,)/g) ?? [];
 
-/** A table gives the share of a small sample as "1 of 86", where a sentence has "1.16 %". */
-const listSmallShares = (text: string): readonly string[] =>
-  [...text.matchAll(/(?<![\w.,])(\d+) of (\d+)(?![.,]?\d)/g)].flatMap(([counts, part, total]) => {
-    const share = Number(part) / Number(total);
-    return formatShare(share, Number(total)) === counts ? shareText(share) : [];
-  });
-
 export function* listOmissions(terminal: string, page: string) {
   const text = getOpenText(page);
-  const shown = new Set([text, ...listSmallShares(text)].flatMap(listFigures));
+  const shown = new Set(listFigures(text));
   for (const line of terminal.replaceAll(otherLines, "").split("\n")) {
     const missing = listFigures(line).filter((figure) => !shown.has(figure));
     if (missing.length > 0) yield `missing figure: ${missing.join(", ")} in "${line.trim()}"`;

@@ -196,11 +196,14 @@ resource "aws_dynamodb_table" "t" {
   }
   t.is((await run("a.json", "--parameter", "Stage=live")).code, 0);
   write("s.yml", createService("ssm:/wcu, 20"));
-  t.regex((await run("s.yml")).out, /Unknown\..*ssm:\/wcu \(--parameter ssm:\/wcu=VALUE\)/);
-  t.regex((await run("s.yml", "--parameter", "ssm:/wcu=20")).out, /answer: Yes/);
+  const limit = "--max-throttled=0";
+  const unresolved = await run("s.yml", limit);
+  t.is(unresolved.code, 2);
+  t.regex(unresolved.out, /ssm:\/wcu\s+\(--parameter\s+ssm:\/wcu=VALUE\)/);
+  t.is((await run("s.yml", limit, "--parameter", "ssm:/wcu=20")).code, 0);
   write(
     "s.yml",
     JSON.stringify({ service: "shop", resources: { Resources: { T: createTable(20) } } }),
   );
-  t.regex((await run("s.yml")).out, /answer: Yes/);
+  t.is((await run("s.yml", limit)).code, 0);
 });

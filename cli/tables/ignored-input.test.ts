@@ -414,7 +414,7 @@ test("plan and run do not pass with a schedule, suspended scaling or a .env file
   const { run } = createFolder(t);
   for (const [file, pattern, expected] of [
     ["scheduled.json", /Unknown\..*range\s+that\s+is\s+scheduled/s, 2],
-    ["suspended.json", /No\./, 1],
+    ["suspended.json", /needs\s+50\s+WCU/, 1],
     ["serverless.yml", /Unknown\..*--parameter\s+ORDERS_WCU=VALUE/s, 2],
   ] as const) {
     for (const command of ["plan --no-report", "run my-table --seed 1 --duration 1s --quiet"]) {

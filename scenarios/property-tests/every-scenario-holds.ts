@@ -48,18 +48,19 @@ export function everyScenarioHolds(
     const open = (changes?: GeneratedOptions) =>
       new DrawSource(scenarios, { ...options, ...changes }, host?.readSeed);
     const source = open();
-    new PropertySearch(hasStalePath(source) ? open({ path: "" }) : source, host).run(write);
+    const replayed = replayShrunkDraw(source);
+    // Only other shrunk values of a draw follow its path. If the draw no longer fails, a search
+    // from there would test far less than one without a path.
+    if (replayed && isPassed(replayed)) new PropertySearch(open({ path: "" }), host).run(write);
+    else new PropertySearch(source, host, replayed).run(write);
   });
 }
 
-/**
- * Whether the path names a shrunk draw that no longer fails. Only other shrunk values of that draw
- * follow it, so a search from there would test far less than one without a path.
- */
-function hasStalePath(source: DrawSource): boolean {
-  if (!source.options.path.includes(":")) return false;
+/** Returns undefined unless the path names a shrunk draw. */
+function replayShrunkDraw(source: DrawSource): Sample | undefined {
+  if (!source.options.path.includes(":")) return undefined;
   const [draw] = source.listDraws();
-  return isPassed(new UnguaranteedPasses().challenge(source.run(draw!.value, draw!.seed)));
+  return new UnguaranteedPasses().challenge(source.run(draw!.value, draw!.seed));
 }
 
 const addedReadBackNote =
@@ -68,6 +69,8 @@ const addedReadBackNote =
 class PropertySearch {
   private readonly source: DrawSource;
   private readonly host: PropertyHost | undefined;
+  /** The run of the first draw, if that is already known to fail. */
+  private readonly failedSample: Sample | undefined;
   private readonly progress = new Progress("everyScenarioHolds");
   private readonly totals = new SearchTotals<UnknownDraw>();
   private readonly passes = new UnguaranteedPasses();
@@ -77,9 +80,10 @@ class PropertySearch {
   /** The draw that explains why the test did not pass. */
   private showFailure: (() => ShownRun) | undefined;
 
-  constructor(source: DrawSource, host: PropertyHost | undefined) {
+  constructor(source: DrawSource, host: PropertyHost | undefined, failedSample?: Sample) {
     this.source = source;
     this.host = host;
+    this.failedSample = failedSample;
   }
 
   run(write: PageWriter | undefined): void {
@@ -145,7 +149,7 @@ class PropertySearch {
         prefetched && !(prefetched.isRepeatable && passes.needsRepetition(prefetched.passes));
       if (isFinal) this.add(id, prefetched);
       else {
-        const sample = passes.challenge(source.run(value, seed));
+        const sample = this.failedSample ?? passes.challenge(source.run(value, seed));
         if (isPassed(sample)) this.add(id, summarizeDraw(sample, value, log !== undefined));
         else {
           failure = { sample, id, draw, value: flatten(value) };

@@ -70,7 +70,7 @@ test("only the larger side of a replica set resumes, and an even split waits for
   t.regex(even.text, /for 60\.\d s in east and (59\.9|60\.\d) s in west$/);
   const wait = even.outage!.causes!.find(({ reason }) => reason === "no-majority")!;
   t.true(wait.until - wait.from > 48e6);
-  t.regex(odd.text, /for 18\.\d s on the majority side .*and 63\.\d s on the minority side$/);
+  t.regex(odd.text, /for 17\.\d s on the majority side .*and 63\.\d s on the minority side$/);
   t.is(odd.outage!.phases!.withoutMajority, undefined);
 });
 

@@ -227,7 +227,8 @@ const isInWindow = (element: Locator): Promise<boolean> =>
 const lowWindow = { width: 800, height: 360 };
 
 async function reopen(page: Page): Promise<void> {
-  const address = page.url();
+  // `fill` returns before `page.url()` has the new address.
+  const address = await page.evaluate<string>("location.href");
   await page.goto("about:blank");
   await page.goto(address);
 }
